@@ -469,6 +469,8 @@ struct SenderContact {
   /** These two come from a PROBLEMS frame. Since 0.5.0. */
   13: optional list<FindingInfo> findings
   14: optional i32 summarySeconds
+  /** Of a data connection. Since 0.5.0. */
+  15: optional string database
 }
 
 /** A peer that was refused before it had authenticated. Only its address can be trusted. */

@@ -33,8 +33,11 @@ public record Finding(ProblemCode code, String text) {
 
   /** Returns this finding with a text of one line and of limited length. */
   public Finding sanitized() {
-    String shortened =
-        text.length() <= TEXT_CHARS_MAX ? text : text.substring(0, TEXT_CHARS_MAX - 3) + "...";
+    return sanitized(TEXT_CHARS_MAX);
+  }
+
+  public Finding sanitized(int charsMax) {
+    String shortened = text.length() <= charsMax ? text : text.substring(0, charsMax - 3) + "...";
     return new Finding(code, CONTROL.matcher(shortened).replaceAll("?"));
   }
 

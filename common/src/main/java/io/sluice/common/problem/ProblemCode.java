@@ -18,7 +18,7 @@ public enum ProblemCode {
       Severity.CRITICAL,
       InCause.LABELLED,
       10,
-      "Correct what the text names at the receiver. The pipe retries automatically."),
+      "Check the password, the certificate and the privileges with which the pipe connects, or correct what the text names. The pipe retries automatically."),
   PEER_REFUSED(
       Origin.OBSERVER,
       Severity.WARNING,
@@ -37,6 +37,12 @@ public enum ProblemCode {
       InCause.NONE,
       10,
       "Check the sensors, their collector and the selection of the pipe. If such pauses are normal, raise sender_pause_max_in_ms."),
+  DATABASE_STOPPED(
+      Origin.OBSERVER,
+      Severity.WARNING,
+      InCause.NONE,
+      45,
+      "Check the sensors and the collector of the database. If it is no longer in use, run DROP SENDER, which resets this check."),
   BACKLOG(
       Origin.OBSERVER,
       Severity.WARNING,
@@ -85,9 +91,15 @@ public enum ProblemCode {
       InCause.LABELLED,
       30,
       "Run SCRUB REGIONS at the sender, and check its disk."),
-  SELECTION(
+  PRIORITY(
       Origin.PIPE,
       Severity.WARNING,
+      InCause.PLAIN,
+      60,
+      "Correct the priority with ALTER SENDERS or ALTER PIPESINK."),
+  SELECTION(
+      Origin.PIPE,
+      Severity.CRITICAL,
       InCause.LABELLED,
       60,
       "Correct the paths with ALTER SENDERS or ALTER PIPE, unless the series have yet to be written."),
@@ -349,29 +361,33 @@ public enum ProblemCode {
     return this == UNREACHABLE || this == TRANSFER || this == BACKLOG;
   }
 
-  /** Returns the problems of the same subject that can cause this one. */
+  /**
+   * Returns the problems of the same subject that can cause this one. They are all critical, so
+   * that no warning hides an outage.
+   */
   public Set<ProblemCode> causes() {
     return switch (this) {
-      case DATA_STOPPED ->
-          EnumSet.of(
-              SILENT,
-              REFUSED,
-              PIPE_STOPPED,
-              BACKLOG,
-              CONFLICT,
-              SOURCE,
-              SELECTION,
-              BUDGET_USED,
-              PAUSED,
-              READ_ONLY,
-              WRITES_REJECTED,
-              MQTT_BROKER,
-              MQTT_RULES,
-              NO_CONFIG_NODE,
-              REGION_UNAVAILABLE,
-              CONTINUOUS_QUERY,
-              OTHER);
-      case BACKLOG -> EnumSet.of(SOURCE, BUDGET_USED, PAUSED);
+      case DATA_STOPPED, DATABASE_STOPPED -> {
+        Set<ProblemCode> causes =
+            EnumSet.of(
+                SILENT,
+                REFUSED,
+                PIPE_STOPPED,
+                DATA_STOPPED,
+                CONFLICT,
+                SOURCE,
+                SELECTION,
+                BUDGET_USED,
+                PAUSED,
+                READ_ONLY,
+                WRITES_REJECTED,
+                MQTT_BROKER,
+                NO_CONFIG_NODE,
+                REGION_UNAVAILABLE);
+        causes.remove(this);
+        yield causes;
+      }
+      case BACKLOG -> EnumSet.of(SOURCE);
       case SOURCE -> EnumSet.of(CORRUPT_FILE);
       case WRITES_REJECTED, CONTINUOUS_QUERY, MQTT_BROKER ->
           EnumSet.of(READ_ONLY, REGION_UNAVAILABLE);

@@ -70,7 +70,8 @@ final class ClusterSurvey {
     boolean informed =
         !up.isEmpty() && up.stream().allMatch(node -> health.report(node).isPresent());
     if (informed) {
-      unavailableRegions(image).ifPresent(finding -> observe.accept(cluster, finding));
+      unavailableRegions(image, survey.epochMs())
+          .ifPresent(finding -> observe.accept(cluster, finding));
     } else {
       survey.unknown(cluster, ProblemCode.Origin.CLUSTER);
     }
@@ -116,11 +117,14 @@ final class ClusterSurvey {
     }
   }
 
-  private Optional<Finding> unavailableRegions(ClusterImage image) {
+  private Optional<Finding> unavailableRegions(ClusterImage image, long nowMs) {
     Set<Integer> led = health.leaders(image.databases().logs()).keySet();
     List<Region> unled =
         image.databases().liveRegions().stream()
-            .filter(region -> !led.contains(region.logId()))
+            .filter(
+                region ->
+                    !led.contains(region.logId())
+                        && Math.abs(nowMs - region.createdAtMs()) > PipeHealthCheck.UNLED_MS_MAX)
             .toList();
     return unled.stream()
         .findFirst()

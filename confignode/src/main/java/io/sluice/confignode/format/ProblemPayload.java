@@ -93,7 +93,7 @@ final class ProblemPayload {
       out.writeBoolean(notice.told());
       out.writeLong(notice.endedMs());
     } else if (memo instanceof ProblemMemo.Flow flow) {
-      writeTexts(out, flow.sender());
+      writeTexts(out, flow.sender(), flow.database());
       out.writeLong(flow.usualPauseMs());
       out.writeBoolean(flow.stopped());
       out.writeBoolean(flow.stalled());
@@ -137,7 +137,7 @@ final class ProblemPayload {
       case FLOW_SET ->
           new MetadataRecord.MemoSet(
               new ProblemMemo.Flow(
-                  readText(in), in.readLong(), in.readBoolean(), in.readBoolean()));
+                  readText(in), readText(in), in.readLong(), in.readBoolean(), in.readBoolean()));
       case MEMO_GONE -> new MetadataRecord.MemoGone(readText(in));
       default -> null;
     };

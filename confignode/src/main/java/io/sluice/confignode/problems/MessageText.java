@@ -3,6 +3,7 @@ package io.sluice.confignode.problems;
 import io.sluice.common.problem.ProblemCode;
 import io.sluice.confignode.core.metadata.Problem;
 import io.sluice.confignode.core.metadata.ProblemMemo.Notice;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -68,6 +69,12 @@ final class MessageText {
                 .limit(TEXTS_MAX)
                 .map(problem -> problem.subject().name() + ": " + problem.finding().text())
                 .collect(Collectors.joining("; "));
-    return "\nCause: " + texts + "\nRemedy: " + problems.get(0).code().remedy();
+    long sinceMs = problems.stream().mapToLong(Problem::sinceMs).min().orElseThrow();
+    return "\nSince: "
+        + Instant.ofEpochSecond(sinceMs / 1_000)
+        + "\nCause: "
+        + texts
+        + "\nRemedy: "
+        + problems.get(0).code().remedy();
   }
 }

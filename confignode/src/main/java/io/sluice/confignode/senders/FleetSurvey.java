@@ -31,11 +31,11 @@ record FleetSurvey(
       Subject edge =
           edges.computeIfAbsent(
               row.profile().clusterId().toString(), id -> subject(id, row.profile().clusterName()));
-      ProblemMemo.Flow flow = tracked.watch().judge(row, histories.of(row.key()), pauseMsMax);
-      if (flow.usualPauseMs() > 0 || flow.stalled()) {
-        flows.add(flow);
-      }
-      tracked.watch().survey(survey, edge, row, flow, tracked.isDescribed());
+      flows.addAll(
+          tracked
+              .watch()
+              .survey(
+                  survey, edge, row, histories.of(row.key()), tracked.isDescribed(), pauseMsMax));
       String failures = directives.failures(row, survey.epochMs());
       if (!failures.isEmpty()) {
         survey.add(edge, new Finding(ProblemCode.CHANGE_FAILED, failures));

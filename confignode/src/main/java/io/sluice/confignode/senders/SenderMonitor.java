@@ -83,7 +83,7 @@ public final class SenderMonitor implements AutoCloseable {
     this.meters = new SenderMeters(registry);
     for (ProblemMemo.Flow flow : image.get().problems().memos(ProblemMemo.Flow.class)) {
       Optional.ofNullable(table.tracked().get(flow.sender()))
-          .ifPresent(row -> row.watch().flow().restore(flow));
+          .ifPresent(row -> row.watch().restore(flow));
     }
     expectBoxes();
     meters.update(marked(table.unsorted()));

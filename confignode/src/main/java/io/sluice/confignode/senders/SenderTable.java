@@ -78,7 +78,9 @@ final class SenderTable {
       TrackedSender row = apply(contact, now.minus(report.getNowMs() - contact.getHeardAtMs()));
       if (row != null) {
         if (contact.isSetDataAtMs()) {
-          row.dataArrived(now.minus(report.getNowMs() - contact.getDataAtMs()).epochMs());
+          row.dataArrived(
+              now.minus(report.getNowMs() - contact.getDataAtMs()).epochMs(),
+              contact.getDatabase());
         }
         row.takeOverwrite(contact.getChannel(), now.monotonicMs())
             .ifPresent(

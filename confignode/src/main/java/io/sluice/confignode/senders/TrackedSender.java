@@ -203,9 +203,9 @@ final class TrackedSender {
     watch.contact(snapshot(), atMs, sendsHeartbeats() ? interval().ms() + LATE_MS : timeoutMs());
   }
 
-  void dataArrived(long epochMs) {
+  void dataArrived(long epochMs, String database) {
     lastDataMs = epochMs;
-    watch.flow().pointsArrived();
+    watch.pointsArrived(database, epochMs);
   }
 
   SenderWatch watch() {

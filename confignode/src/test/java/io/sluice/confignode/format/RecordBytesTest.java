@@ -428,7 +428,7 @@ class RecordBytesTest {
           new MetadataRecord.SilenceGone("r"),
           new MetadataRecord.MemoSet(SILENT_EDGE),
           new MetadataRecord.MemoSet(new ProblemMemo.Notice("2:w", SILENT_EDGE, true, 6)),
-          new MetadataRecord.MemoSet(new ProblemMemo.Flow("k", 7, true, false)),
+          new MetadataRecord.MemoSet(new ProblemMemo.Flow("k", "d", 7, true, false)),
           new MetadataRecord.MemoGone("k"));
 
   private static final Proposal PROPOSAL = new Proposal(ID, 5, 29, RECORDS);

@@ -2,11 +2,13 @@ package io.sluice.confignode.senders;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.problem.Finding;
 import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.rpc.PipeStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -180,5 +182,86 @@ class FleetProblemsTest {
     assertThat(idle.pass(2)).isEmpty();
     idle.edges.get(0).pauseSeconds = 0;
     assertThat(idle.pass(60)).isEmpty();
+  }
+
+  @Test
+  void aRestartDoesNotMakeRawPointsLookLikeSummaries() {
+    edge.summarySeconds = 3_600;
+    edge.selection = "root.plant.**";
+    expect(20);
+    fleet.changeLeader();
+    expect(1);
+    edge.summarySeconds = 0;
+    expect(1);
+    edge.summarySeconds = 3_600;
+    stopPoints();
+    expect(4, "+DATA_STOPPED");
+  }
+
+  @Test
+  void anHourlyBatchIsLearned() {
+    for (int hour = 0; hour < 6; hour++) {
+      stopPoints();
+      assertThat(fleet.pass(57)).hasSize(hour < 2 ? 1 : 0);
+      heal();
+      fleet.pass(3);
+    }
+  }
+
+  @Test
+  void rarePointsGetTimeToReturnAfterTheirCauseHasEnded() {
+    edge.pauseSeconds = 600;
+    fleet.pass(67);
+    stopPoints(ProblemCode.MQTT_BROKER);
+    expect(60, "+MQTT_BROKER");
+    stopPoints();
+    expect(20, "-MQTT_BROKER");
+    expect(20, "+DATA_STOPPED");
+  }
+
+  @Test
+  void aSecondOutageDuringTheCatchUpIsNoBacklogProblem() {
+    edge.lagSeconds = 3_000;
+    edge.lagGrowth = -1;
+    expect(10);
+    edge.online = false;
+    edge.lagGrowth = 1;
+    expect(20, "+SILENT");
+    heal();
+    edge.lagGrowth = -1;
+    expect(70, "-SILENT");
+  }
+
+  @Test
+  void theCausesOfReleasedEdgesGetTheirCodes() {
+    assertThat(
+            ReleasedCauses.parse(
+                "CONFLICT: a; b; the sink's rate_schedule pauses sending until 2027-01-01T00:00Z; MQTT_RULES: c"))
+        .extracting(Finding::code)
+        .containsExactly(ProblemCode.CONFLICT, ProblemCode.SCHEDULED_PAUSE, ProblemCode.MQTT_RULES);
+  }
+
+  @Test
+  void oneStoppedDatabaseIsAProblemUntilItIsDeselected() {
+    edge.databases = List.of("root.a");
+    expect(4, "+DATABASE_STOPPED");
+    fleet.changeLeader();
+    expect(10);
+    edge.selection = "root.a.**";
+    expect(10, "-DATABASE_STOPPED");
+  }
+
+  @Test
+  void aShortImportIntoAnotherDatabaseIsNoStream() {
+    edge.databases = List.of("root.a", "root.b", "root.c");
+    expect(1);
+    edge.databases = List.of("root.a", "root.b");
+    expect(10);
+  }
+
+  @Test
+  void noWarningHidesAnotherProblem() {
+    assertThat(Stream.of(ProblemCode.values()).flatMap(code -> code.causes().stream()))
+        .allMatch(cause -> cause.severity() == ProblemCode.Severity.CRITICAL);
   }
 }

@@ -62,6 +62,7 @@ final class WatchedFleet {
     /** Between two arrivals of points; 0 for none. */
     int pauseSeconds = 1;
 
+    List<String> databases = List.of("root.a", "root.b");
     int summarySeconds;
     String selection = "root.**";
     long lagSeconds;
@@ -93,7 +94,7 @@ final class WatchedFleet {
           && status == PipeStatus.RUNNING
           && pauseSeconds > 0
           && second % pauseSeconds == 0) {
-        contacts.add(contact(0).setDataAtMs(nowMs));
+        databases.forEach(name -> contacts.add(contact(0).setDataAtMs(nowMs).setDatabase(name)));
       }
     }
 

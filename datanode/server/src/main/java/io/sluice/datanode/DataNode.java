@@ -163,7 +163,8 @@ public final class DataNode implements AutoCloseable {
           .get()
           .run(
               (statement, zone) ->
-                  statements.execute(statement, new StatementContext("root", zone)));
+                  statements.execute(
+                      statement.toString(), statement, new StatementContext("root", zone)));
     }
   }
 

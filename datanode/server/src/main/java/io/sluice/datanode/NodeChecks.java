@@ -18,8 +18,7 @@ import io.sluice.common.tls.CertificateWatch;
 import io.sluice.datanode.access.DefaultRootPassword;
 import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.pipe.PipeService;
-import io.sluice.datanode.problem.BudgetWatch;
-import io.sluice.datanode.problem.Forecast;
+import io.sluice.datanode.problem.Forecasts;
 import io.sluice.datanode.problem.LossWatch;
 import io.sluice.datanode.session.WriteProblems;
 import io.sluice.storage.region.UnsentDrop;
@@ -45,8 +44,7 @@ final class NodeChecks {
   private final RegionServices regions;
   private final PipeService pipes;
   private final NodeProblems problems;
-  private final Forecast disk = new Forecast();
-  private final BudgetWatch budgets = new BudgetWatch();
+  private final Forecasts forecasts;
   private final LossWatch losses;
   private final DefaultRootPassword rootPassword;
   private final LastBackup lastBackup;
@@ -70,6 +68,9 @@ final class NodeChecks {
     this.lastBackup = new LastBackup(node.settings);
     this.startedAtMs = node.clock.nowMs();
     this.heartbeatAtMs = startedAtMs;
+    this.forecasts =
+        new Forecasts(
+            node.settings.folder(Parameters.DN_SYSTEM_DIR).resolve("forecasts"), startedAtMs);
   }
 
   /** Takes over what only the leading ConfigNode knows. */
@@ -93,7 +94,10 @@ final class NodeChecks {
     checks.put(ProblemCode.DISK_LOW, this::lowDisk);
     checks.put(
         ProblemCode.BUDGET_LOW,
-        () -> budgets.check(pipes.budgets(), node.clock.nowMs(), WallClock.SYSTEM.nowMs()));
+        () ->
+            forecasts
+                .lowBudget(pipes.budgets(), node.clock.nowMs(), WallClock.SYSTEM.nowMs())
+                .map("the byte_budget of pipe %s does not last until it is renewed"::formatted));
     checks.put(ProblemCode.WRITES_REJECTED, writes::rejections);
     checks.put(ProblemCode.TIMESTAMPS, writes::implausibleTimes);
     checks.put(ProblemCode.DATA_LOST, this::lostData);
@@ -142,7 +146,7 @@ final class NodeChecks {
             .mapToLong(folder -> folder.toFile().getTotalSpace())
             .min()
             .orElseThrow();
-    OptionalLong leftMs = disk.update(spareBytes, node.clock.nowMs());
+    OptionalLong leftMs = forecasts.ofDisk(spareBytes, node.clock.nowMs());
     if (leftMs.isPresent() && spareBytes > 0) {
       return Optional.of(
           "at the present rate, the data disk is full in about "

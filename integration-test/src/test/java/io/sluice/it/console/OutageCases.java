@@ -48,7 +48,7 @@ abstract class OutageCases extends ConsoleSteps {
     browser.awaitText(".page-header .badge", "Revoked");
     screenshot("fleet-revoked");
     open(fleet.cloud(), "fleet?state=Revoked");
-    browser.awaitText(".verdict", "All 999 edges are online", "default password");
+    browser.awaitText(".verdict", "All 999 edges are online", "This cluster has 2 problems");
     assertThat(browser.count(".verdict.ok")).isZero();
     browser.click("tbody a");
     browser.press("Remove from list");
@@ -66,10 +66,11 @@ abstract class OutageCases extends ConsoleSteps {
     browser.awaitText(".verdict.error", "site500: <b>full</b>");
 
     open(fleet.cloud(), "problems");
-    browser.awaitText("tbody tr", "READ_ONLY", "site500", "<b>full</b>", "Free disk space");
+    browser.awaitText(
+        "tbody tr:nth-child(2)", "READ_ONLY", "site500", "<b>full</b>", "Free disk space");
     screenshot("problems");
-    browser.click("tbody tr button");
+    browser.click("tbody tr:nth-child(2) button");
     browser.click("dialog .primary");
-    browser.awaitText("tbody tr", "site500", "Silenced");
+    browser.awaitText("tbody tr:nth-child(2)", "site500", "Silenced");
   }
 }

@@ -169,10 +169,12 @@ class ProblemsIT {
   private void listsStoppedPointsAndAFullDisk() throws Exception {
     try (Sql sql = Sql.at(edge)) {
       assertThat(sql.refusal("INSERT INTO root.plant.d(time, v) VALUES (1, 'text')")).isNotEmpty();
+      sql.run("INSERT INTO root.plant.d(time, v) VALUES (1800000000, 1)");
     }
     eventually(
         () ->
-            assertThat(column(cloud, OF_EDGE, "Code")).contains("DATA_STOPPED", "WRITES_REJECTED"));
+            assertThat(column(cloud, OF_EDGE, "Code"))
+                .contains("DATA_STOPPED", "WRITES_REJECTED", "TIMESTAMPS"));
 
     edge.kill9();
     edge.set("disk_space_warning_threshold", "0.99999");
@@ -202,6 +204,11 @@ class ProblemsIT {
         "REVOKE SENDER site1");
     try (Sql sql = Sql.as("anna", "a-long-password", cloud)) {
       assertThat(sql.refusal("DELETE DATABASE root.plant")).contains("803");
+      assertThat(
+              sql.refusal(
+                  "CREATE WEBHOOK w WITH authorization='%s', url 'SECRET'"
+                      .formatted("x".repeat(300))))
+          .doesNotContain("SECRET");
     }
     assertThat(cloud.home().resolve("logs/standalone/audit.log"))
         .content()

@@ -22,6 +22,10 @@ final class TypedSecret {
   /** Whether the token at {@code index} may be a password. */
   static boolean mayBeAt(CharStream text, int index) {
     int from = Math.max(0, index - LOOKED_BACK_CHARS);
-    return index > from && ANNOUNCED.matcher(text.getText(Interval.of(from, index - 1))).find();
+    return announces(text, from, index) || announces(text, 0, Math.min(index, LOOKED_BACK_CHARS));
+  }
+
+  private static boolean announces(CharStream text, int from, int to) {
+    return to > from && ANNOUNCED.matcher(text.getText(Interval.of(from, to - 1))).find();
   }
 }

@@ -25,6 +25,7 @@ import io.sluice.sync.sender.report.Measurement;
 import io.sluice.sync.sender.report.PipeConditions;
 import io.sluice.sync.sender.report.Reception;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +33,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -53,11 +53,16 @@ final class PipeHeartbeats {
 
   private final Map<Long, MonitoredPipe> pipes = new HashMap<>();
 
+  /** A round ends when every pipe has had an answer. */
+  private final Set<Long> answeredInRound = new HashSet<>();
+
+  private long rounds;
+
   /** Null until heartbeats are enabled. */
   private String clusterName;
 
   private String version;
-  private final LongAdder answers = new LongAdder();
+
   private volatile NodeProblems problems = new NodeProblems();
   private volatile PipeManagement management = PipeManagement.NONE;
 
@@ -124,7 +129,7 @@ final class PipeHeartbeats {
   }
 
   OptionalLong answers() {
-    return pipes.isEmpty() ? OptionalLong.empty() : OptionalLong.of(answers.sum());
+    return pipes.isEmpty() ? OptionalLong.empty() : OptionalLong.of(rounds);
   }
 
   Reception reception(long pipeNumber) {
@@ -268,7 +273,13 @@ final class PipeHeartbeats {
 
     @Override
     public void answered() {
-      answers.increment();
+      synchronized (sender) {
+        answeredInRound.add(spec.number());
+        if (answeredInRound.containsAll(pipes.keySet())) {
+          answeredInRound.clear();
+          rounds++;
+        }
+      }
     }
 
     @Override

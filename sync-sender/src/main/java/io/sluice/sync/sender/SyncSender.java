@@ -502,8 +502,8 @@ public final class SyncSender implements AutoCloseable {
   }
 
   /**
-   * Returns how many heartbeats receivers have answered since the node started, if any pipe sends
-   * them.
+   * Returns how many heartbeats of every pipe were answered since the node started, if any pipe
+   * sends them.
    */
   public synchronized OptionalLong answeredHeartbeats() {
     return heartbeats.answers();

@@ -215,10 +215,17 @@ public sealed interface Frame {
    */
   record Problems(long clockMs, int summarySeconds, List<Finding> findings)
       implements FromSender, OfManagement {
-    private static final int FINDINGS_MAX = 24;
+    private static final int FINDINGS_MAX = 16;
+
+    /** Limits the memory that a receiver needs for each sender. */
+    private static final int TOTAL_CHARS_MAX = 1_200;
 
     public Problems {
       findings = findings.stream().limit(FINDINGS_MAX).map(Finding::sanitized).toList();
+      if (findings.stream().mapToInt(finding -> finding.text().length()).sum() > TOTAL_CHARS_MAX) {
+        int charsMax = TOTAL_CHARS_MAX / findings.size();
+        findings = findings.stream().map(finding -> finding.sanitized(charsMax)).toList();
+      }
     }
   }
 

@@ -38,15 +38,16 @@ public sealed interface ProblemMemo permits Problem, ProblemMemo.Notice, Problem
    * How the points of a sender arrive.
    *
    * @param sender see {@link Sender#key}
+   * @param database empty for all of its points together
    * @param usualPauseMs 0 if they have not arrived regularly yet
    * @param stopped whether they have stopped arriving
    * @param stalled whether the sender has a backlog that did not shrink
    */
-  record Flow(String sender, long usualPauseMs, boolean stopped, boolean stalled)
+  record Flow(String sender, String database, long usualPauseMs, boolean stopped, boolean stalled)
       implements ProblemMemo {
     @Override
     public String key() {
-      return "flow/" + sender;
+      return "flow/" + sender + "\n" + database;
     }
   }
 }

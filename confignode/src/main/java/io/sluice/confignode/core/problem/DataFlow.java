@@ -10,16 +10,21 @@ import java.util.Arrays;
  * pause nor makes long pauses usual.
  */
 public final class DataFlow {
-  /**
-   * One pause is sampled in this time, so that a burst does not displace the pauses between bursts.
-   */
-  private static final long SAMPLE_MS = 5_000;
+  private static final long SAMPLE_MS_MIN = 5_000;
+  private static final long SAMPLE_MS_MAX = 30_000;
 
   private static final int SAMPLES_MAX = 32;
 
   /** Points that have arrived less often were probably written by hand. */
   private static final int SAMPLES_MIN = 3;
 
+  /**
+   * A single database is judged only after a steady stream, because it may hold events or an
+   * import.
+   */
+  private static final int STEADY_SAMPLES_MIN = 24;
+
+  private static final long STEADY_PAUSE_MS_MAX = 32_768;
   private static final int PAUSE_FACTOR = 3;
 
   /** Pauses are stored as a power of two from here on, so that the stored value rarely changes. */
@@ -29,16 +34,30 @@ public final class DataFlow {
   private int nextPause;
   private long usualPauseMs;
 
+  /**
+   * One pause is sampled in this time. After a long pause it grows, so that a burst of a quarter of
+   * its length does not displace it.
+   */
+  private long sampleMs = SAMPLE_MS_MIN;
+
   /** Negative until points have arrived. */
   private int samples = -1;
 
   private Phase phase = Phase.EXCUSED;
   private long contactAtMs;
+  private long gapMsMax;
   private long quietMs;
   private long unsampledMs;
   private long stagnantMs;
   private long leastLagSeconds = Long.MAX_VALUE;
   private long leastBytes = Long.MAX_VALUE;
+
+  /**
+   * Points can arrive before the first heartbeat after an outage, and then come with outdated
+   * figures.
+   */
+  private Sender.Backlog lastBacklog;
+
   private boolean stopped;
   private boolean stalled;
 
@@ -46,7 +65,7 @@ public final class DataFlow {
   public enum Phase {
     CURRENT,
     LAGGING,
-    /** It is stopped, refused, or paused by its schedule. */
+    /** It is stopped, refused, or paused by its schedule or its budget. */
     EXCUSED
   }
 
@@ -54,7 +73,7 @@ public final class DataFlow {
     stopped = stored.stopped();
     stalled = stored.stalled();
     if (stored.usualPauseMs() > 0) {
-      samples = SAMPLES_MIN;
+      samples = SAMPLES_MAX;
       expect(stored.usualPauseMs());
     }
   }
@@ -75,6 +94,8 @@ public final class DataFlow {
     long[] sorted = pauses.clone();
     Arrays.sort(sorted);
     usualPauseMs = sorted[SAMPLES_MAX - 2];
+    sampleMs =
+        Math.max(SAMPLE_MS_MIN, Math.min(SAMPLE_MS_MAX, sorted[SAMPLES_MAX - 1] / 4 / SAMPLES_MAX));
   }
 
   /**
@@ -84,30 +105,34 @@ public final class DataFlow {
    * @param backlog null if it is not known
    */
   public void contact(Phase reported, Sender.Backlog backlog, long nowMs, long gapMsMax) {
+    this.gapMsMax = gapMsMax;
+    boolean outage = nowMs - contactAtMs > 2 * gapMsMax;
     long elapsedMs = Math.max(0, Math.min(nowMs - contactAtMs, gapMsMax));
     contactAtMs = phase == Phase.EXCUSED ? nowMs : Math.max(contactAtMs, nowMs);
-    unsampledMs += phase == Phase.EXCUSED ? 0 : elapsedMs;
+    unsampledMs += phase == Phase.CURRENT ? elapsedMs : 0;
     quietMs += phase == Phase.CURRENT && reported == phase ? elapsedMs : 0;
     stagnantMs += phase == Phase.LAGGING ? elapsedMs : 0;
     phase = reported;
-    if (phase != Phase.LAGGING) {
-      stalled &= phase == Phase.EXCUSED;
+    stalled &= phase != Phase.CURRENT;
+    if (phase != Phase.LAGGING || outage) {
       stagnantMs = 0;
       leastLagSeconds = Long.MAX_VALUE;
       leastBytes = Long.MAX_VALUE;
     } else if (backlog != null
+        && !backlog.equals(lastBacklog)
         && (backlog.seconds() < leastLagSeconds || backlog.bytes() < leastBytes)) {
       stagnantMs = 0;
       leastLagSeconds = Math.min(leastLagSeconds, backlog.seconds());
       leastBytes = Math.min(leastBytes, backlog.bytes());
     }
+    lastBacklog = backlog;
   }
 
   /** Records that the latest contact has brought points. */
   public void pointsArrived() {
-    if (samples < 0 || unsampledMs >= SAMPLE_MS) {
+    if (samples < 0 || unsampledMs >= sampleMs) {
       sample(samples < 0 ? 0 : quietMs);
-      samples = Math.min(SAMPLES_MIN, samples + 1);
+      samples = Math.min(SAMPLES_MAX, samples + 1);
       unsampledMs = 0;
     }
     quietMs = 0;
@@ -117,11 +142,16 @@ public final class DataFlow {
   /**
    * Returns the verdict. One that is negative stands until points arrive or the backlog is gone.
    */
-  public ProblemMemo.Flow judge(String sender, long pauseMsMax) {
-    boolean regular = samples == SAMPLES_MIN;
-    stopped |= regular && quietMs > Math.max(pauseMsMax, PAUSE_FACTOR * usualPauseMs);
-    stalled |= stagnantMs > pauseMsMax;
+  public ProblemMemo.Flow judge(String sender, String database, long pauseMsMax) {
+    boolean regular =
+        database.isEmpty()
+            ? samples >= SAMPLES_MIN
+            : samples >= STEADY_SAMPLES_MIN && usualPauseMs <= STEADY_PAUSE_MS_MAX;
+    // A single gap between rare heartbeats proves nothing, because it can hide an outage.
+    long limitMs = Math.max(pauseMsMax, gapMsMax + pauseMsMax / 2);
+    stopped |= regular && quietMs > Math.max(limitMs, PAUSE_FACTOR * usualPauseMs);
+    stalled |= database.isEmpty() && stagnantMs > limitMs;
     long roundedMs = Long.highestOneBit(2 * Math.max(STORED_MS_MIN, usualPauseMs) - 1);
-    return new ProblemMemo.Flow(sender, regular ? roundedMs : 0, stopped, stalled);
+    return new ProblemMemo.Flow(sender, database, regular ? roundedMs : 0, stopped, stalled);
   }
 }

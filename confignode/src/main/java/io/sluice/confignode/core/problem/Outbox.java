@@ -26,6 +26,9 @@ public final class Outbox {
   /** Changes that keep coming delay a message by at most this many intervals. */
   private static final int INTERVALS_MAX = 4;
 
+  /** Further problems wait until the webhook has taken those that have ended. */
+  private static final int NOTICES_MAX = ProblemTracker.PROBLEMS_MAX + 10_000;
+
   private static final long NEVER = Long.MAX_VALUE;
 
   private final Webhook webhook;
@@ -60,9 +63,9 @@ public final class Outbox {
         continue;
       }
       if (!reported.test(problem)
-          || tracker.causesOf(problem).anyMatch(reported.or(this::isTold))) {
+          || tracker.causesOf(problem, nowMs).anyMatch(reported.or(this::isTold))) {
         notices.remove(problem.key());
-      } else if (known == null) {
+      } else if (known == null && notices.size() < NOTICES_MAX) {
         put(new Notice(webhook.id(), problem, false, 0), nowMs);
       }
     }

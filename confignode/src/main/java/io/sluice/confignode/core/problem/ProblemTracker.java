@@ -23,13 +23,15 @@ public final class ProblemTracker {
   static final long RECOVERY_MS = 30_000;
 
   /** A problem that returns within this time is a relapse. */
-  private static final long RELAPSE_MS_MAX = 5_400_000;
+  private static final long RELAPSE_MS_MAX = 900_000;
 
   /** After this many relapses, a recovery must last twice as long as the previous one. */
   private static final int RELAPSES_MAX = 2;
 
   /** A cause that is this much older than a symptom has stood without causing it. */
   private static final long CAUSE_LEAD_MS_MAX = 120_000;
+
+  private static final long DETECTION_MS_MAX = 3_600_000;
 
   private final Map<String, Episode> episodes = new HashMap<>();
   private final Map<String, Episode> ended = new LastUsed<>(PROBLEMS_MAX);
@@ -44,6 +46,9 @@ public final class ProblemTracker {
 
     /** When {@link #listed} last changed. */
     long changedAtMs;
+
+    /** The time from its beginning until a survey found it. */
+    long detectionMs;
 
     long goneEpochMs;
     long recoveryMs = RECOVERY_MS;
@@ -65,7 +70,7 @@ public final class ProblemTracker {
   }
 
   public void update(Survey survey, long nowMs) {
-    survey.found().forEach((key, problem) -> found(key, problem, nowMs));
+    survey.found().forEach((key, problem) -> found(key, problem, nowMs, survey.epochMs()));
     for (var all = episodes.entrySet().iterator(); all.hasNext(); ) {
       Map.Entry<String, Episode> entry = all.next();
       Episode episode = entry.getValue();
@@ -85,13 +90,14 @@ public final class ProblemTracker {
     }
   }
 
-  private void found(String key, Problem problem, long nowMs) {
+  private void found(String key, Problem problem, long nowMs, long epochMs) {
     Episode episode = episodes.get(key);
     if (episode == null) {
       if (episodes.size() >= PROBLEMS_MAX && problem.subject().kind() == Subject.Kind.EDGE) {
         return;
       }
       episode = begin(problem, ended.get(key), nowMs);
+      episode.detectionMs = Math.min(DETECTION_MS_MAX, epochMs - problem.sinceMs());
       episodes.put(key, episode);
     }
     episode.listed = true;
@@ -148,11 +154,21 @@ public final class ProblemTracker {
     return last == null ? ifForgotten : last.goneEpochMs;
   }
 
-  /** Returns the problems that probably cause this one. */
-  Stream<Problem> causesOf(Problem symptom) {
+  /**
+   * Returns the problems that probably cause a listed one. After a cause has ended, the symptom
+   * gets as long to disappear as it took to be found.
+   */
+  Stream<Problem> causesOf(Problem symptom, long nowMs) {
+    Episode effect = episodes.get(symptom.key());
+    long endedAfterMs = Math.max(effect.changedAtMs, nowMs - effect.detectionMs);
     return symptom.code().causes().stream()
-        .map(code -> episodes.get(Problem.key(symptom.subject(), code)))
-        .filter(Objects::nonNull)
+        .map(code -> Problem.key(symptom.subject(), code))
+        .flatMap(
+            key ->
+                Stream.concat(
+                    Stream.ofNullable(episodes.get(key)),
+                    Stream.ofNullable(ended.get(key))
+                        .filter(cause -> cause.changedAtMs > endedAfterMs)))
         .map(episode -> episode.latest)
         .filter(cause -> cause.sinceMs() >= symptom.sinceMs() - CAUSE_LEAD_MS_MAX);
   }

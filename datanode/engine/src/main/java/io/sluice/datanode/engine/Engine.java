@@ -84,12 +84,22 @@ public final class Engine {
       QueryMemory memory,
       MeterRegistry registry,
       MonotonicClock clock) {
-    return new Sessions(
-        new Sessions.Services(
-            credentials, statements, views, storage, running, limit, memory, regions::precision),
-        options,
-        registry,
-        clock);
+    var sessions =
+        new Sessions(
+            new Sessions.Services(
+                credentials,
+                statements,
+                views,
+                storage,
+                running,
+                limit,
+                memory,
+                regions::precision),
+            options,
+            registry,
+            clock);
+    writer.onCoarserUnit(sessions.writeProblems()::coarserUnit);
+    return sessions;
   }
 
   /** Creates the runner of continuous queries, which the caller must close. */

@@ -73,6 +73,12 @@ public final class WriteProblems {
     implausible.add(() -> "in a write of user %s from %s, %s".formatted(user, address, cause));
   }
 
+  public synchronized void coarserUnit() {
+    implausible.add(
+        () ->
+            "points are stored in 1970, because a client uses a coarser unit of timestamps than the cluster");
+  }
+
   public synchronized Optional<String> rejections() {
     return permanent
         .standing()

@@ -8,6 +8,7 @@ import io.sluice.sql.statement.ContinuousQueryStatement;
 import io.sluice.sql.statement.DatabaseStatement;
 import io.sluice.sql.statement.DeleteData;
 import io.sluice.sql.statement.JoinStatement;
+import io.sluice.sql.statement.LoadFiles;
 import io.sluice.sql.statement.ManagementStatement;
 import io.sluice.sql.statement.PipeSinkStatement;
 import io.sluice.sql.statement.PipeStatement;
@@ -32,6 +33,9 @@ final class AuditedStatements {
   private static final Set<Class<?>> VERBATIM =
       Set.of(
           DeleteData.class,
+          LoadFiles.class,
+          ClusterStatement.LoadConfiguration.class,
+          ContinuousQueryStatement.Create.class,
           SeriesStatement.Drop.class,
           DatabaseStatement.Drop.class,
           DatabaseStatement.Alter.class,

@@ -26,6 +26,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 
 /**
@@ -63,7 +64,10 @@ public final class PointWriter {
     this.templates = templates;
     this.times =
         new WrittenTimes(
-            regions, new AtomicBoolean(timesChecked), new RefusalLog(MonotonicClock.SYSTEM));
+            regions,
+            new AtomicBoolean(timesChecked),
+            new RefusalLog(MonotonicClock.SYSTEM),
+            new AtomicReference<>(() -> {}));
     this.extensionCheck = (template, measurement, created) -> {};
   }
 
@@ -89,6 +93,11 @@ public final class PointWriter {
   /** Turns the check of timestamps on or off, also for the writers derived from this one. */
   public void checkTimes(boolean checked) {
     times.checked().set(checked);
+  }
+
+  /** Calls the listener once a minute while a client seems to use a coarser unit of timestamps. */
+  public void onCoarserUnit(Runnable listener) {
+    times.onCoarserUnit().set(listener);
   }
 
   /** Encodings and compression of series that a write creates. */

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,7 +28,11 @@ import org.slf4j.LoggerFactory;
  *
  * @param checked whether to reject timestamps that are too large for the cluster's precision
  */
-record WrittenTimes(ClusterRegions regions, AtomicBoolean checked, RefusalLog logged) {
+record WrittenTimes(
+    ClusterRegions regions,
+    AtomicBoolean checked,
+    RefusalLog logged,
+    AtomicReference<Runnable> onCoarserUnit) {
   private static final Logger LOG = LoggerFactory.getLogger(WrittenTimes.class);
 
   /** The years 2014 to 2039 in seconds. */
@@ -122,6 +127,7 @@ record WrittenTimes(ClusterRegions regions, AtomicBoolean checked, RefusalLog lo
     TimePrecision precision = regions.precision();
     for (long perSecond = 1; perSecond < precision.perSecond(); perSecond *= 1_000) {
       if (PRESENT_SECONDS.contains(time / perSecond) && logged.isNews("unit")) {
+        onCoarserUnit.get().run();
         LOG.warn(
             "The timestamp {} of {} means {}, because this cluster counts {}. Its client seems to use a coarser unit. (logged at most once a minute)",
             time,

@@ -128,8 +128,8 @@ final class SelectionCheck implements AutoCloseable {
       if (!matchesSeries(new PipeSelection(List.of(pattern), TimeRange.ALL))
           && matchesSeries(new PipeSelection(List.of(below), TimeRange.ALL))) {
         return Health.warning(
-            ProblemCode.SELECTION,
-            "the sink's priority %s matches no series. For the series below it, use %s"
+            ProblemCode.PRIORITY,
+            "SELECTION: the sink's priority %s matches no series. For the series below it, use %s"
                 .formatted(pattern, below));
       }
     }

@@ -18,6 +18,7 @@ import io.sluice.datanode.authority.Token;
 import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;
+import io.sluice.datanode.statement.AuditLog;
 import io.sluice.sync.receiver.port.EnrolledBoxes;
 import io.sluice.sync.receiver.port.SenderUsers;
 import java.io.IOException;
@@ -167,11 +168,7 @@ public final class JoinAnswers {
     RemoteFailure.check(status);
     logins.proved(LIMITED_AS, address, true);
     catalog.refresh();
-    LOG.info(
-        "Box {} has joined from {} with token {}",
-        request.field(1),
-        address,
-        parsed.get().getTokenId());
+    new AuditLog(request.field(1), address).joined(parsed.get().getTokenId());
     return authority.certify(key, request.field(1)).with(settingsOf(request.field(1)));
   }
 

@@ -27,7 +27,8 @@ public record OwnCluster(
     CatalogCache catalog,
     PipeService service) {
   void execute(Statement statement) throws StatusException {
-    statements.execute(statement, new StatementContext("root", ZoneOffset.UTC));
+    statements.execute(
+        statement.toString(), statement, new StatementContext("root", ZoneOffset.UTC));
   }
 
   boolean hasPassword(String user, String password) {

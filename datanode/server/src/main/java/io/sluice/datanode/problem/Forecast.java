@@ -5,12 +5,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Predicts when a resource runs out. A single large use predicts nothing, and a short trend
  * predicts only the near future.
  */
-public final class Forecast {
+final class Forecast {
   private static final long SAMPLE_MS = 60_000;
 
   /** The lengths of the trends, in samples. */
@@ -30,12 +31,30 @@ public final class Forecast {
   private long dueAtMs = Long.MIN_VALUE;
   private OptionalLong leftMs = OptionalLong.empty();
 
+  /** Continues from the result of {@link #state}, or begins anew if it is empty. */
+  Forecast(List<Long> state) {
+    if (!state.isEmpty()) {
+      leftMs = state.get(0) < 0 ? OptionalLong.empty() : OptionalLong.of(state.get(0));
+      samples.addAll(state.subList(1, state.size()));
+    }
+  }
+
+  List<Long> state() {
+    return Stream.concat(Stream.of(leftMs.orElse(-1)), samples.stream()).toList();
+  }
+
+  boolean warns() {
+    return leftMs.isPresent();
+  }
+
   /**
    * Takes what is left, and returns the time until nothing is, if that is foreseeable. Call it
    * several times a minute.
    */
-  public OptionalLong update(long left, long nowMs) {
-    if (nowMs >= dueAtMs) {
+  OptionalLong update(long left, long nowMs) {
+    if (dueAtMs == Long.MIN_VALUE && !samples.isEmpty()) {
+      dueAtMs = nowMs + SAMPLE_MS;
+    } else if (nowMs >= dueAtMs) {
       dueAtMs = nowMs + SAMPLE_MS;
       samples.add(0, left);
       samples

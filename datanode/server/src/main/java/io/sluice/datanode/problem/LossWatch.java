@@ -1,11 +1,6 @@
 package io.sluice.datanode.problem;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.sluice.common.file.DurableFiles;
 import io.sluice.storage.region.UnsentDrop;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -14,9 +9,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reports that unsent data was deleted. The problem lasts for a day, and in any case until
@@ -27,32 +19,20 @@ public final class LossWatch {
   static final long STANDS_MS = 86_400_000;
   static final int HEARTBEATS_MIN = 3;
 
-  private static final Logger LOG = LoggerFactory.getLogger(LossWatch.class);
-
   /** The key of the time of the latest loss, while its problem stands. */
   private static final String STANDING = "standing";
 
-  private final Path file;
+  private final NumbersFile file;
 
   /** The lost bytes by region, and {@link #STANDING}. */
   private final Map<String, Long> state = new TreeMap<>();
 
   private long heartbeatsAtLoss;
 
-  /** Reads the file. If it is unreadable, earlier losses are reported again. */
-  public LossWatch(Path file) {
-    this.file = file;
-    try {
-      for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
-        int value = line.indexOf(' ') + 1;
-        state.put(line.substring(0, value).strip(), Long.parseLong(line.substring(value)));
-      }
-    } catch (IOException | NumberFormatException e) {
-      LOG.warn(
-          "Cannot read {}, so earlier losses of data may be reported again: {}",
-          file,
-          e.toString());
-    }
+  /** Reads the file. Without it, earlier losses are reported once more. */
+  public LossWatch(Path path) {
+    file = new NumbersFile(path);
+    file.read().forEach((key, numbers) -> state.put(key, numbers.get(0)));
   }
 
   /**
@@ -80,25 +60,12 @@ public final class LossWatch {
       state.remove(STANDING);
     }
     if (!state.equals(before)) {
-      save();
+      file.write(state, List::of);
     }
     return Optional.ofNullable(state.get(STANDING))
         .map(
             atMs ->
-                "data was deleted for lack of space before it was sent, most recently at %s. SHOW PIPE ... QUARANTINE lists the time ranges"
+                "data was deleted for lack of space before its delivery was confirmed, most recently at %s. SHOW PIPE ... QUARANTINE lists the time ranges"
                     .formatted(Instant.ofEpochSecond(atMs / 1_000)));
-  }
-
-  private void save() {
-    String lines =
-        state.entrySet().stream()
-            .map(entry -> entry.getKey() + " " + entry.getValue() + "\n")
-            .collect(Collectors.joining());
-    try {
-      DurableFiles.replacePrivately(file, lines.getBytes(UTF_8));
-    } catch (IOException e) {
-      LOG.warn(
-          "Cannot write {}, so a restart may report a loss of data again: {}", file, e.toString());
-    }
   }
 }

@@ -4,18 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.sync.ByteBudget;
 import io.sluice.sync.sender.budget.BudgetState;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ForecastTest {
   private static final long MINUTE_MS = 60_000;
 
+  @TempDir Path directory;
+
   /** Returns the first minute of two days in which the end is foreseen. */
   private static OptionalLong firstWarning(LongUnaryOperator leftAtMinute) {
-    var forecast = new Forecast();
+    var forecast = new Forecast(List.of());
     return LongStream.range(0, 2_880)
         .filter(
             minute ->
@@ -41,13 +46,13 @@ class ForecastTest {
     assertThat(firstBudgetWarning(1_000)).hasValue(180);
   }
 
-  private static OptionalLong firstBudgetWarning(long limit) {
-    var watch = new BudgetWatch();
+  private OptionalLong firstBudgetWarning(long limit) {
+    var watch = new Forecasts(directory.resolve("budget" + limit), 0);
     return LongStream.range(0, 1_440)
         .filter(
             minute ->
                 watch
-                    .check(
+                    .lowBudget(
                         Map.of(
                             "p",
                             new BudgetState(
@@ -56,5 +61,17 @@ class ForecastTest {
                         minute * MINUTE_MS)
                     .isPresent())
         .findFirst();
+  }
+
+  @Test
+  void aSlowTrendIsSeenAndKeptAcrossPowerCuts() {
+    long left = 7_000;
+    for (int start = 0; start < 4; start++) {
+      var forecasts = new Forecasts(directory.resolve("disk"), 0);
+      assertThat(forecasts.ofDisk(left, 0).isPresent()).isEqualTo(start == 3);
+      for (long minute = 1; minute <= 600; minute++) {
+        forecasts.ofDisk(--left, minute * MINUTE_MS);
+      }
+    }
   }
 }

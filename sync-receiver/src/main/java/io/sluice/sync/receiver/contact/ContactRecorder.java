@@ -57,6 +57,7 @@ public final class ContactRecorder extends ChannelDuplexHandler {
   private SenderPipe pipe;
 
   private String channelId;
+  private String database;
   private PipeCondition condition;
   private Frame.Notice notice;
 
@@ -125,6 +126,7 @@ public final class ContactRecorder extends ChannelDuplexHandler {
     if (message instanceof Frame.Identify identify && peer.getUser().isEmpty()) {
       peer.setUser(name(identify.user()));
     } else if (message instanceof Frame.Hello hello && pipe == null) {
+      database = name(hello.database());
       channelId = hello.source().regionId().toString();
       pipe =
           pipe(hello.source().clusterId(), hello.pipeName(), hello.pipeNumber())
@@ -325,7 +327,8 @@ public final class ContactRecorder extends ChannelDuplexHandler {
   }
 
   private SenderContact contact() {
-    return new SenderContact(channelId, pipe, new SenderPeer(peer), PipeStatus.RUNNING, true);
+    return new SenderContact(channelId, pipe, new SenderPeer(peer), PipeStatus.RUNNING, true)
+        .setDatabase(database);
   }
 
   private static SenderPipe pipe(UUID clusterId, String name, long number) {

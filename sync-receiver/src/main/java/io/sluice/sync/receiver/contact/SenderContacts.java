@@ -23,6 +23,10 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class SenderContacts {
   private static final int CONTACTS_MAX = 20_000;
+
+  /** Keeps a report below the size limit of a call. */
+  private static final int REPORTED_MAX = 4_000;
+
   private static final int REFUSED_MAX = 200;
   private static final int OVERWRITES_MAX = 1_000;
   private static final int UNRESOLVED_MAX = 1_000;
@@ -96,8 +100,12 @@ public final class SenderContacts {
     return reported;
   }
 
-  /** Removes and returns the observations since the last call, if there are any. */
+  /** Removes and returns the oldest observations, if there are any. */
   public synchronized Optional<SendersReport> take() {
+    return take(REPORTED_MAX);
+  }
+
+  private Optional<SendersReport> take(int contactsMax) {
     reported = true;
     if (contacts.isEmpty() && refused.isEmpty() && overwrites.isEmpty()) {
       return Optional.empty();
@@ -105,10 +113,10 @@ public final class SenderContacts {
     var report =
         new SendersReport(
             clock.nowMs(),
-            new ArrayList<>(contacts.values()),
+            contacts.values().stream().limit(contactsMax).toList(),
             new ArrayList<>(refused.values()),
             new ArrayList<>(overwrites.values()));
-    contacts.clear();
+    report.getContacts().forEach(contact -> contacts.remove(key(contact)));
     refused.clear();
     overwrites.clear();
     return Optional.of(report);
@@ -116,7 +124,7 @@ public final class SenderContacts {
 
   /** Keeps a report that could not be delivered for the next {@link #take}. */
   public synchronized void putBack(SendersReport report) {
-    Optional<SendersReport> later = take();
+    Optional<SendersReport> later = take(CONTACTS_MAX);
     addAll(report);
     later.ifPresent(this::addAll);
   }

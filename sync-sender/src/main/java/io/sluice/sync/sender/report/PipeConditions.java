@@ -8,6 +8,7 @@ import io.sluice.sync.sender.core.Health;
 import io.sluice.sync.sender.core.Trouble;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Summarizes the feeds of a pipe for a heartbeat.
@@ -49,7 +50,12 @@ public record PipeConditions(long monotonicMs, long epochMs) {
         late && health.findings().isEmpty()
             ? List.of(new Finding(ProblemCode.BACKLOG, "the sender has a backlog"))
             : health.findings();
-    return new Measurement(behind ? State.BEHIND : State.CURRENT, findings, backlog);
+    Stream<Finding> ofIdleFeeds =
+        feeds.stream()
+            .flatMap(feed -> feed.health().findings().stream())
+            .filter(finding -> !finding.code().isRoutine());
+    return new Measurement(behind ? State.BEHIND : State.CURRENT, findings, backlog)
+        .and(ofIdleFeeds);
   }
 
   private static boolean isRefused(FeedReport feed) {

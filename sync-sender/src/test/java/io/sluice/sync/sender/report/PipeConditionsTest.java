@@ -87,4 +87,10 @@ class PipeConditionsTest {
     assertThat(late.state()).isEqualTo(State.BEHIND);
     assertThat(late.backlog()).contains(new PipeCondition.Unsent(0, 7, 110));
   }
+
+  @Test
+  void anIdleFeedKeepsItsConflict() {
+    assertThat(of(feed(false, Backlog.NONE, 0, new Trouble(Trouble.Cause.CONFLICT, "x"))).cause())
+        .isEqualTo("CONFLICT: x");
+  }
 }
