@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** Calls about the authority, join tokens and the boxes that use them. */
 abstract class JoinCalls extends RightsCalls {
-  private final MetadataGroup metadata;
+  final MetadataGroup metadata;
 
   JoinCalls(LeaderCalls leading, NodeConfiguration own, MetadataGroup metadata) {
     super(leading, own);

@@ -20,11 +20,8 @@ import java.util.List;
 
 /** Calls about the settings and requests for senders. */
 abstract class ManagementCalls extends JoinCalls {
-  private final MetadataGroup metadata;
-
   ManagementCalls(LeaderCalls leading, NodeConfiguration own, MetadataGroup metadata) {
     super(leading, own, metadata);
-    this.metadata = metadata;
   }
 
   @Override

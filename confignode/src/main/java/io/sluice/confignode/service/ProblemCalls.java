@@ -13,11 +13,8 @@ import io.sluice.confignode.raft.MetadataGroup;
 
 /** Calls about problems, webhooks and silences. */
 abstract class ProblemCalls extends ManagementCalls {
-  private final MetadataGroup metadata;
-
   ProblemCalls(LeaderCalls leading, NodeConfiguration own, MetadataGroup metadata) {
     super(leading, own, metadata);
-    this.metadata = metadata;
   }
 
   @Override

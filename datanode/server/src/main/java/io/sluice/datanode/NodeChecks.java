@@ -31,7 +31,7 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Supplier;
 
-/** Looks regularly for the problems of a DataNode that no component reports by itself. */
+/** Looks regularly for the problems of a DataNode that no other component reports. */
 final class NodeChecks {
   private static final long INTERVAL_MS = 2_000;
   private static final long LEADERLESS_MS_MAX = 60_000;

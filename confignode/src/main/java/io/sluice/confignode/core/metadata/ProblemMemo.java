@@ -6,7 +6,7 @@ public sealed interface ProblemMemo permits Problem, ProblemMemo.Notice, Problem
   String key();
 
   /**
-   * A problem of which a webhook has been told or must be told. It is removed when its end is
+   * A problem of which a webhook has been or must be notified. It is removed when its end is
    * delivered.
    *
    * @param webhook see {@link Webhook#id}

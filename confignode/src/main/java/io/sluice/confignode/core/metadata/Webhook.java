@@ -4,7 +4,7 @@ import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.problem.WebhookFormat;
 
 /**
- * An HTTP endpoint that is told of problems. The URL and the authorization are secrets.
+ * An HTTP endpoint that is notified of problems. The URL and the authorization are secrets.
  *
  * @param authorization the value of that header; empty for none
  * @param severity the lowest one that is reported

@@ -101,7 +101,8 @@ public final class DataFlow {
   /**
    * Records a contact.
    *
-   * @param gapMsMax the longest time since the previous contact that is not an outage
+   * @param gapMsMax the most that the time since the previous contact counts; twice as much is an
+   *     outage
    * @param backlog null if it is not known
    */
   public void contact(Phase reported, Sender.Backlog backlog, long nowMs, long gapMsMax) {

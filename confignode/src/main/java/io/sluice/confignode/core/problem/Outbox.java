@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Decides what one webhook is told, and when. It keeps one notice for each problem instead of a
+ * Decides what one webhook receives, and when. It keeps one notice for each problem instead of a
  * queue of messages, so an unreachable webhook needs bounded memory and then gets a single message.
  */
 public final class Outbox {

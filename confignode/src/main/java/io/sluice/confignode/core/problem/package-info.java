@@ -1,5 +1,5 @@
 /**
- * Decides when problems begin and end, and what each webhook is told (ADR 95). A {@link
+ * Decides when problems begin and end, and what each webhook receives (ADR 95). A {@link
  * io.sluice.confignode.core.problem.Survey} is what the leader sees at one moment. The {@link
  * io.sluice.confignode.core.problem.ProblemTracker} follows the surveys, and one {@link
  * io.sluice.confignode.core.problem.Outbox} for each webhook follows the tracker. Intervals are

@@ -31,7 +31,7 @@ final class Forecast {
   private long dueAtMs = Long.MIN_VALUE;
   private OptionalLong leftMs = OptionalLong.empty();
 
-  /** Continues from the result of {@link #state}, or begins anew if it is empty. */
+  /** Continues from the result of {@link #state}, or starts without samples if it is empty. */
   Forecast(List<Long> state) {
     if (!state.isEmpty()) {
       leftMs = state.get(0) < 0 ? OptionalLong.empty() : OptionalLong.of(state.get(0));
