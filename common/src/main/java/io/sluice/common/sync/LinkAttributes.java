@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The texts of a sink's {@link LinkAttribute}s by name, or a change of them. In a change, an empty
- * text removes the attribute. {@link LinkPolicy} validates and interprets the texts.
+ * The {@link SinkAttribute}s that are stored as texts, by name, or a change of them. In a change,
+ * an empty text removes the attribute. {@link LinkPolicy} validates and interprets the texts.
  */
 public record LinkAttributes(Map<String, String> texts) {
   public static final LinkAttributes NONE = new LinkAttributes(Map.of());
@@ -22,12 +22,12 @@ public record LinkAttributes(Map<String, String> texts) {
   }
 
   /** Returns an attribute's text, which is empty if it has its default. */
-  public String get(LinkAttribute attribute) {
+  public String get(SinkAttribute attribute) {
     return texts.getOrDefault(attribute.key(), "");
   }
 
   /** Returns whether the attribute is present, even if its text is empty. */
-  public boolean names(LinkAttribute attribute) {
+  public boolean names(SinkAttribute attribute) {
     return texts.containsKey(attribute.key());
   }
 
@@ -41,33 +41,44 @@ public record LinkAttributes(Map<String, String> texts) {
    */
   public LinkAttributes with(LinkAttributes change) {
     Map<String, String> changed = new TreeMap<>(texts);
-    if (change.removes(LinkAttribute.PROXY) || change.removes(LinkAttribute.PROXY_USER)) {
-      changed.remove(LinkAttribute.PROXY_USER.key());
-      changed.remove(LinkAttribute.PROXY_PASSWORD.key());
+    if (change.removes(SinkAttribute.PROXY) || change.removes(SinkAttribute.PROXY_USER)) {
+      changed.remove(SinkAttribute.PROXY_USER.key());
+      changed.remove(SinkAttribute.PROXY_PASSWORD.key());
     }
     changed.putAll(change.texts);
     changed.values().removeIf(String::isEmpty);
     return new LinkAttributes(changed);
   }
 
-  private boolean removes(LinkAttribute attribute) {
+  private boolean removes(SinkAttribute attribute) {
     return names(attribute) && get(attribute).isEmpty();
+  }
+
+  /** Returns whether an attribute of this name is stored as a text. */
+  public static boolean accepts(String key) {
+    return SinkAttribute.ofKey(key)
+        .filter(known -> !known.is(SinkAttribute.Trait.FIELD))
+        .isPresent();
+  }
+
+  /** Returns the texts that this version knows. */
+  public Map<SinkAttribute, String> byAttribute() {
+    return Stream.of(SinkAttribute.values())
+        .filter(this::names)
+        .collect(Collectors.toMap(each -> each, this::get));
   }
 
   /** Returns the feature of the highest level that the texts require. */
   public Optional<Feature> requiredFeature() {
-    return Stream.of(LinkAttribute.values())
-        .filter(attribute -> !get(attribute).isEmpty())
-        .map(LinkAttribute::feature)
+    return Stream.of(SinkAttribute.values())
+        .filter(this::names)
+        .flatMap(attribute -> attribute.featureOf(get(attribute)).stream())
         .max(Comparator.comparingInt(Feature::level));
   }
 
   /** Returns the attributes as a statement specifies them, without the password. */
   @Override
   public String toString() {
-    return Stream.of(LinkAttribute.values())
-        .filter(attribute -> names(attribute) && attribute != LinkAttribute.PROXY_PASSWORD)
-        .map(attribute -> attribute.key() + "='" + get(attribute).replace("'", "''") + "'")
-        .collect(Collectors.joining(","));
+    return SinkAttribute.shown(byAttribute());
   }
 }

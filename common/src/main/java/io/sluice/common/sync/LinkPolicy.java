@@ -35,22 +35,22 @@ public record LinkPolicy(
    */
   public static LinkPolicy of(LinkAttributes attributes) {
     ManagedSelection.of(attributes);
-    return of(attributes, parse(attributes, LinkAttribute.TIME_ZONE, LinkPolicy::parseZone));
+    return of(attributes, parse(attributes, SinkAttribute.TIME_ZONE, LinkPolicy::parseZone));
   }
 
   private static LinkPolicy of(LinkAttributes attributes, Optional<ZoneId> zone) {
     return new LinkPolicy(
         new BacklogOrder(
-            parse(attributes, LinkAttribute.BACKLOG_ORDER, LinkPolicy::parseLiveFirst)
+            parse(attributes, SinkAttribute.BACKLOG_ORDER, LinkPolicy::parseLiveFirst)
                 .orElse(false),
             parse(
                     attributes,
-                    LinkAttribute.PRIORITY,
+                    SinkAttribute.PRIORITY,
                     text -> parsePatterns(text, BacklogOrder.PRIORITIES_MAX))
                 .orElse(List.of())),
-        parse(attributes, LinkAttribute.PRIORITY_LINGER_MS, LinkPolicy::parseLinger),
-        parse(attributes, LinkAttribute.BYTE_BUDGET, ByteBudget::parse),
-        parse(attributes, LinkAttribute.RATE_SCHEDULE, RateSchedule::parse)
+        parse(attributes, SinkAttribute.PRIORITY_LINGER_MS, LinkPolicy::parseLinger),
+        parse(attributes, SinkAttribute.BYTE_BUDGET, ByteBudget::parse),
+        parse(attributes, SinkAttribute.RATE_SCHEDULE, RateSchedule::parse)
             .orElse(RateSchedule.NONE),
         zone.orElse(ZoneOffset.UTC),
         parseProxy(attributes));
@@ -69,7 +69,7 @@ public record LinkPolicy(
   }
 
   static <T> Optional<T> parse(
-      LinkAttributes attributes, LinkAttribute attribute, Function<String, T> parser) {
+      LinkAttributes attributes, SinkAttribute attribute, Function<String, T> parser) {
     String text = attributes.get(attribute);
     if (text.length() > TEXT_CHARS_MAX) {
       throw attribute.invalid("it is longer than " + TEXT_CHARS_MAX + " characters");
@@ -115,15 +115,15 @@ public record LinkPolicy(
   }
 
   private static Optional<HttpProxy> parseProxy(LinkAttributes attributes) {
-    Optional<HostPort> address = parse(attributes, LinkAttribute.PROXY, HttpProxy::parseAddress);
-    String user = attributes.get(LinkAttribute.PROXY_USER);
-    String password = attributes.get(LinkAttribute.PROXY_PASSWORD);
+    Optional<HostPort> address = parse(attributes, SinkAttribute.PROXY, HttpProxy::parseAddress);
+    String user = attributes.get(SinkAttribute.PROXY_USER);
+    String password = attributes.get(SinkAttribute.PROXY_PASSWORD);
     if (user.length() > CREDENTIAL_CHARS_MAX || user.contains(":")) {
-      throw LinkAttribute.PROXY_USER.invalid(
+      throw SinkAttribute.PROXY_USER.invalid(
           "it must have at most " + CREDENTIAL_CHARS_MAX + " characters and no colon");
     }
     if (password.length() > CREDENTIAL_CHARS_MAX) {
-      throw LinkAttribute.PROXY_PASSWORD.invalid(
+      throw SinkAttribute.PROXY_PASSWORD.invalid(
           "it must have at most " + CREDENTIAL_CHARS_MAX + " characters");
     }
     if (user.isEmpty() != password.isEmpty()) {

@@ -21,7 +21,7 @@ public record ManagedSelection(List<PathPattern> patterns) {
   public static Optional<ManagedSelection> of(LinkAttributes attributes) {
     return LinkPolicy.parse(
         attributes,
-        LinkAttribute.MANAGED_SELECTION,
+        SinkAttribute.MANAGED_SELECTION,
         text -> new ManagedSelection(parsePatterns(text)));
   }
 

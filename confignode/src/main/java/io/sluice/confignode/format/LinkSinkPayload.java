@@ -1,6 +1,5 @@
 package io.sluice.confignode.format;
 
-import io.sluice.common.sync.LinkAttribute;
 import io.sluice.common.sync.LinkAttributes;
 import io.sluice.confignode.core.metadata.PipeSink;
 import java.io.DataInput;
@@ -39,7 +38,7 @@ final class LinkSinkPayload {
     Map<String, String> texts = new HashMap<>();
     for (int left = in.readInt(); left > 0; left--) {
       String key = FieldBytes.readText(in);
-      if (LinkAttribute.ofKey(key).isEmpty()) {
+      if (!LinkAttributes.accepts(key)) {
         throw new NewerFormatException("the sink attribute " + key + " is of a newer release");
       }
       texts.put(key, FieldBytes.readText(in));

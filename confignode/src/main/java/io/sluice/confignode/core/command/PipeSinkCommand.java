@@ -3,7 +3,7 @@ package io.sluice.confignode.core.command;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
-import io.sluice.common.sync.LinkAttribute;
+import io.sluice.common.sync.LinkAttributes;
 import io.sluice.common.sync.LinkPolicy;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.MetadataRecord;
@@ -122,10 +122,9 @@ public sealed interface PipeSinkCommand extends Command {
   private static SinkOptions changed(SinkOptions before, SinkOptions.Change change)
       throws StatusException {
     for (String key : change.link().texts().keySet()) {
-      LinkAttribute.ofKey(key)
-          .orElseThrow(
-              () ->
-                  sinkError("The ConfigNode does not know the attribute " + key + ". Upgrade it."));
+      if (!LinkAttributes.accepts(key)) {
+        throw sinkError("The ConfigNode does not know the attribute " + key + ". Upgrade it.");
+      }
     }
     SinkOptions after = before.with(change);
     try {

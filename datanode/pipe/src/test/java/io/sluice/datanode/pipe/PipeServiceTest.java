@@ -68,7 +68,8 @@ class PipeServiceTest extends ConnectedClusters {
         .untilAsserted(
             () ->
                 assertThat(edge.pipes().control().reports())
-                    .containsExactly(new PipeReport(1, PipeHealth.NORMAL, "")));
+                    .containsExactly(
+                        new PipeReport(1, PipeHealth.NORMAL, "").setFindings(List.of())));
     assertThat(checkpoints()).extracting(checkpoint -> checkpoint.pipe().name()).containsOnly("p1");
   }
 
@@ -114,7 +115,8 @@ class PipeServiceTest extends ConnectedClusters {
         .untilAsserted(
             () ->
                 assertThat(edge.pipes().control().reports())
-                    .containsExactly(new PipeReport(1, PipeHealth.NORMAL, "")));
+                    .containsExactly(
+                        new PipeReport(1, PipeHealth.NORMAL, "").setFindings(List.of())));
   }
 
   @Test

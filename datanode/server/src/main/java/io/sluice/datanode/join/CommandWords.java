@@ -7,9 +7,9 @@ import io.sluice.common.config.Parameters;
 import io.sluice.common.credential.PasswordKey;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.BoxName;
-import io.sluice.common.sync.LinkAttribute;
 import io.sluice.common.sync.LinkAttributes;
 import io.sluice.common.sync.LinkPolicy;
+import io.sluice.common.sync.SinkAttribute;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.datanode.authority.Token;
 import io.sluice.datanode.statement.pipe.ManagedSettings;
@@ -151,11 +151,11 @@ final class CommandWords {
     try {
       Map<String, String> attributes =
           Map.of(
-              LinkAttribute.PROXY.key(),
+              SinkAttribute.PROXY.key(),
               url.substring(at + 1),
-              LinkAttribute.PROXY_USER.key(),
+              SinkAttribute.PROXY_USER.key(),
               decode(login[0]),
-              LinkAttribute.PROXY_PASSWORD.key(),
+              SinkAttribute.PROXY_PASSWORD.key(),
               login.length < 2 ? "" : decode(login[1]));
       if (url.contains("://")
           || LinkPolicy.of(LinkAttributes.NONE.with(new LinkAttributes(attributes)))

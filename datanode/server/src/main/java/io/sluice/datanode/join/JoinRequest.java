@@ -3,9 +3,9 @@ package io.sluice.datanode.join;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.PipeSinkInfo;
-import io.sluice.common.sync.LinkAttribute;
 import io.sluice.common.sync.LinkAttributes;
 import io.sluice.common.sync.ManagedSelection;
+import io.sluice.common.sync.SinkAttribute;
 import io.sluice.datanode.authority.Token;
 import java.util.HashMap;
 import java.util.List;
@@ -39,9 +39,9 @@ record JoinRequest(
   /** Reads the fields that {@link CommandWords} has checked. */
   static JoinRequest of(Map<String, String> fields) {
     Map<String, String> link = new HashMap<>(fields);
-    link.keySet().removeIf(key -> LinkAttribute.ofKey(key).isEmpty());
+    link.keySet().removeIf(key -> !LinkAttributes.accepts(key));
     if (!fields.get(MANAGE).isEmpty()) {
-      link.put(LinkAttribute.MANAGED_SELECTION.key(), fields.get(MANAGE));
+      link.put(SinkAttribute.MANAGED_SELECTION.key(), fields.get(MANAGE));
     }
     String select = fields.getOrDefault(SELECT, "");
     return new JoinRequest(

@@ -7,10 +7,10 @@ import io.sluice.common.rpc.PipeSinkInfo;
 import io.sluice.common.rpc.PipeStatus;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.BoxName;
-import io.sluice.common.sync.LinkAttribute;
 import io.sluice.common.sync.ManagedSelection;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.PipeSelection;
+import io.sluice.common.sync.SinkAttribute;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.statement.pipe.ManagedSettings;
@@ -32,7 +32,12 @@ final class JoinedPipe {
   /** Together with the sync window of MQTT, the linger keeps the lag below two seconds. */
   private static final Map<String, String> METERED_LINK =
       Map.of(
-          "compression", "zstd", "linger_ms", "1400", LinkAttribute.PRIORITY_LINGER_MS.key(), "0");
+          SinkAttribute.COMPRESSION.key(),
+          "zstd",
+          SinkAttribute.LINGER_MS.key(),
+          "1400",
+          SinkAttribute.PRIORITY_LINGER_MS.key(),
+          "0");
 
   private static final List<PathPattern> EVERYTHING = List.of(PathPattern.parse("root.**"));
 

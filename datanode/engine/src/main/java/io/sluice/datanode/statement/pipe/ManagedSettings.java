@@ -6,9 +6,9 @@ import io.sluice.common.pipe.PipeScopeConverter;
 import io.sluice.common.rpc.PipeInfo;
 import io.sluice.common.rpc.PipeSinkInfo;
 import io.sluice.common.status.StatusException;
-import io.sluice.common.sync.LinkAttribute;
 import io.sluice.common.sync.LinkAttributes;
 import io.sluice.common.sync.ManagedSelection;
+import io.sluice.common.sync.SinkAttribute;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.sql.expression.Attribute;
 import java.util.ArrayList;
@@ -17,36 +17,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** The settings of a pipe that its receiver may change (ADR 80). */
 public final class ManagedSettings {
-  private static final List<LinkAttribute> OF_LINK =
-      List.of(
-          LinkAttribute.BACKLOG_ORDER,
-          LinkAttribute.PRIORITY,
-          LinkAttribute.PRIORITY_LINGER_MS,
-          LinkAttribute.BYTE_BUDGET,
-          LinkAttribute.RATE_SCHEDULE,
-          LinkAttribute.TIME_ZONE);
-  private static final String COMPRESSION = "compression";
-  private static final String RATE_LIMIT = "rate_limit_bytes_per_second";
-  private static final String HEARTBEAT_INTERVAL = "heartbeat_interval_seconds";
-  private static final String LINGER = "linger_ms";
-
-  /** Credentials, TLS, the proxy and the opt-in itself stay under the sender's control. */
   private static final List<String> NAMES =
       Stream.concat(
-              Stream.of(
-                  Directive.Setting.SELECTION,
-                  Directive.Setting.HOST,
-                  Directive.Setting.PORT,
-                  COMPRESSION,
-                  RATE_LIMIT,
-                  HEARTBEAT_INTERVAL,
-                  LINGER),
-              OF_LINK.stream().map(LinkAttribute::key))
+              Stream.of(Directive.Setting.SELECTION),
+              Stream.of(SinkAttribute.values())
+                  .filter(each -> each.is(SinkAttribute.Trait.REMOTE))
+                  .map(SinkAttribute::key))
           .toList();
 
   private ManagedSettings() {}
@@ -54,7 +34,7 @@ public final class ManagedSettings {
   /** Returns the name of a setting in lower case, or throws if no setting has that name. */
   public static String name(String given) throws StatusException {
     String name = given.toLowerCase(Locale.ROOT);
-    if (name.equals("ip")) {
+    if (name.equals(SinkAttribute.IP)) {
       return Directive.Setting.HOST;
     }
     if (!NAMES.contains(name)) {
@@ -90,12 +70,8 @@ public final class ManagedSettings {
         ofSink.add(attribute);
       }
     }
-    var blank =
-        new PipeSinkInfo()
-            .setName("")
-            .setHost(PipeSinkStatements.DEFAULT_HOST)
-            .setPort(PipeSinkStatements.DEFAULT_PORT);
-    SinkTargets.after(SinkAttributes.of(ofSink, Optional.empty()), blank);
+
+    SinkTargets.after(SinkAttributes.of(ofSink, Optional.empty()), SinkFields.blank(""));
     return values;
   }
 
@@ -104,9 +80,13 @@ public final class ManagedSettings {
    * part of the address.
    */
   public static boolean isOfLink(String name) {
-    return NAMES.contains(name)
-        && !Set.of(Directive.Setting.SELECTION, Directive.Setting.HOST, Directive.Setting.PORT)
-            .contains(name);
+    return SinkAttribute.ofKey(name)
+        .filter(
+            each ->
+                each.is(SinkAttribute.Trait.REMOTE)
+                    && each != SinkAttribute.HOST
+                    && each != SinkAttribute.PORT)
+        .isPresent();
   }
 
   /** Parses a list of patterns. */
@@ -132,22 +112,13 @@ public final class ManagedSettings {
   /** Returns the settings that a sink has, without those that have their default. */
   public static Map<String, String> of(PipeSinkInfo sink) {
     Map<String, String> values = new LinkedHashMap<>();
-    values.put(Directive.Setting.HOST, sink.getHost());
-    values.put(Directive.Setting.PORT, String.valueOf(sink.getPort()));
-    if (sink.isSetCompression()) {
-      values.put(COMPRESSION, sink.getCompression());
-    }
-    if (sink.isSetRateLimitBytesPerSecond()) {
-      values.put(RATE_LIMIT, String.valueOf(sink.getRateLimitBytesPerSecond()));
-    }
-    if (sink.isSetHeartbeatIntervalSeconds()) {
-      values.put(HEARTBEAT_INTERVAL, String.valueOf(sink.getHeartbeatIntervalSeconds()));
-    }
-    if (sink.isSetLingerMs()) {
-      values.put(LINGER, String.valueOf(sink.getLingerMs()));
-    }
-    var link = new LinkAttributes(sink.getLinkAttributes());
-    OF_LINK.stream().filter(link::names).forEach(each -> values.put(each.key(), link.get(each)));
+    SinkFields.read(sink)
+        .forEach(
+            (attribute, text) -> {
+              if (attribute.is(SinkAttribute.Trait.REMOTE)) {
+                values.put(attribute.key(), text);
+              }
+            });
     return values;
   }
 

@@ -11,8 +11,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.BacklogOrder;
 import io.sluice.common.sync.BoxName;
-import io.sluice.common.sync.LinkAttribute;
-import io.sluice.common.sync.LinkAttributes;
+import io.sluice.common.sync.SinkAttribute;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;
 import io.sluice.datanode.pipe.SinkProbe;
@@ -20,14 +19,13 @@ import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.sql.statement.PipeSinkStatement;
 import io.sluice.sync.sender.config.SinkTarget;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /** CREATE, ALTER, DROP and SHOW PIPESINK. Thread-safe. */
 public final class PipeSinkStatements {
-  static final String DEFAULT_HOST = "127.0.0.1";
-  static final int DEFAULT_PORT = 6667;
 
   private static final String ONLY_TYPE = "IoTDB";
   private final ConfigNodeClient configNode;
@@ -82,47 +80,21 @@ public final class PipeSinkStatements {
     return new ResultTable().text("Type").row(ONLY_TYPE).result();
   }
 
-  /** Repeats the ConfigNode's check, because an older leader would silently drop the options. */
-  private void checkFeatures(PipeSinkChange options) throws StatusException {
-    Optional<Feature> link =
-        new LinkAttributes(options == null ? null : options.getLinkAttributes()).requiredFeature();
-    if (link.isPresent()) {
-      features.get().require(link.get());
-    }
-    if (options != null && options.isTls()) {
-      features.get().require(Feature.TLS_SINKS);
-    }
-    if (options != null && options.isSetLingerMs()) {
-      features.get().require(Feature.STREAMED_ROWS);
-    }
-    if (options != null && options.isSetHeartbeatIntervalSeconds()) {
-      features.get().require(Feature.HEARTBEAT_INTERVALS);
-    }
-  }
-
   private CreatePipeSinkReq request(PipeSinkStatement.Create create) throws StatusException {
     if (!create.type().equalsIgnoreCase(ONLY_TYPE)) {
       throw refused(
           "PIPESINK type [%s] is not supported, only %s is".formatted(create.type(), ONLY_TYPE));
     }
     SinkAttributes given = SinkAttributes.of(create.attributes(), Optional.empty());
-    CreatePipeSinkReq request =
-        new CreatePipeSinkReq(
-            create.name(),
-            ONLY_TYPE,
-            given.host().orElse(DEFAULT_HOST),
-            given.port().orElse(DEFAULT_PORT));
-    given.options().ifPresent(request::setOptions);
-    checkFeatures(request.getOptions());
-    var blank =
-        new PipeSinkInfo()
-            .setName(create.name())
-            .setHost(request.getHost())
-            .setPort(request.getPort());
+    given.require(features.get());
+    PipeSinkInfo blank = SinkFields.blank(create.name());
     SinkTarget target = SinkTargets.after(given, blank);
     checkBacklogOrder(target);
-    addPassword(request.getOptions(), given, blank, target);
-    return request;
+    PipeSinkChange change = SinkFields.change(given);
+    addPassword(change, given, blank, target);
+    return new CreatePipeSinkReq(
+            create.name(), ONLY_TYPE, target.address().host(), target.address().port())
+        .setOptions(change.equals(new PipeSinkChange()) ? null : change);
   }
 
   /**
@@ -131,15 +103,19 @@ public final class PipeSinkStatements {
   private void addPassword(
       PipeSinkChange change, SinkAttributes given, PipeSinkInfo before, SinkTarget target)
       throws StatusException {
-    if (given.password().isEmpty()) {
+    Optional<String> password = given.get(SinkAttribute.PASSWORD);
+    if (password.isEmpty()) {
       return;
     }
 
     boolean keep =
-        given.keepPassword().orElseGet(() -> before.isPasswordKept() || probe.isIotdb(target));
+        given
+            .get(SinkAttribute.KEEP_PASSWORD)
+            .map(Boolean::valueOf)
+            .orElseGet(() -> before.isPasswordKept() || probe.isIotdb(target));
     if (keep) {
       features.get().require(Feature.IOTDB_RECEIVERS);
-      change.setPassword(given.password().get().toArray());
+      change.setPassword(password.get().getBytes(StandardCharsets.UTF_8));
     }
   }
 
@@ -151,15 +127,15 @@ public final class PipeSinkStatements {
   private StatementResult alter(PipeSinkStatement.Alter alter) throws StatusException {
     Optional<PipeSinkInfo> found = find(alter.name());
     SinkAttributes given = SinkAttributes.of(alter.attributes(), found.map(PipeSinkInfo::getUser));
-    PipeSinkChange change = given.options().orElseGet(PipeSinkChange::new);
-    checkFeatures(change);
+    given.require(features.get());
     PipeSinkInfo sink =
         found.orElseThrow(() -> refused("PIPESINK [" + alter.name() + "] does not exist"));
-    if (change.isTls() && !change.isSetTrustStore() && sink.getName().equals(BoxName.SINK)) {
+    if (given.get(SinkAttribute.SSL).equals(Optional.of("true"))
+        && sink.getName().equals(BoxName.SINK)) {
       // A box trusts the authority that its token has pinned.
       probe
-          .joinedTrustStore(change.isSetUser() ? change.getUser() : sink.getUser())
-          .ifPresent(change::setTrustStore);
+          .joinedTrustStore(given.get(SinkAttribute.USER).orElse(sink.getUser()))
+          .ifPresent(path -> given.texts().putIfAbsent(SinkAttribute.TRUST_STORE_PATH, path));
     }
     SinkTarget before = SinkTargets.of(sink);
     SinkTarget after = SinkTargets.after(given, sink);
@@ -168,6 +144,7 @@ public final class PipeSinkStatements {
         || !before.link().backlogOrder().equals(after.link().backlogOrder())) {
       checkBacklogOrder(after);
     }
+    PipeSinkChange change = SinkFields.change(given);
     String warning = move.addTo(change, sink, after);
     addPassword(change, given, sink, after);
     RemoteFailure.check(configNode.call(node -> node.alterPipeSink(alter.name(), change)));
@@ -186,7 +163,7 @@ public final class PipeSinkStatements {
       throws StatusException {
     if (sink.isPasswordKept()
         && SinkTargets.isRerouted(before, after)
-        && given.options().filter(PipeSinkChange::isSetUser).isEmpty()) {
+        && given.get(SinkAttribute.USER).isEmpty()) {
       throw refused(
           "PIPESINK ["
               + sink.getName()
@@ -196,7 +173,7 @@ public final class PipeSinkStatements {
     boolean proxyLogin = after.link().proxy().filter(proxy -> !proxy.user().isEmpty()).isPresent();
     if (proxyLogin
         && !SinkTargets.proxyOf(before).equals(SinkTargets.proxyOf(after))
-        && !given.link().names(LinkAttribute.PROXY_PASSWORD)) {
+        && !given.link().names(SinkAttribute.PROXY_PASSWORD)) {
       throw refused(
           "PIPESINK ["
               + sink.getName()
@@ -232,7 +209,7 @@ public final class PipeSinkStatements {
     }
     ResultTable table = new ResultTable().text("Name", "Type", "Attributes");
     for (PipeSinkInfo sink : shown) {
-      table.row(sink.getName(), sink.getType(), SinkAttributes.shown(sink));
+      table.row(sink.getName(), sink.getType(), SinkAttribute.shown(SinkFields.read(sink)));
     }
     return table.result();
   }

@@ -4,11 +4,13 @@ import io.sluice.common.config.HostPort;
 import io.sluice.common.rpc.PipeSinkInfo;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.SinkAttribute;
 import io.sluice.sql.expression.Attribute;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Translates a SINK clause of IoTDB 2.x to the attributes of a PIPESINK. */
 final class SinkClause {
@@ -16,7 +18,7 @@ final class SinkClause {
   private static final String NUMBER = "-?\\d{1,15}(\\.\\d*)?";
 
   private final ClauseAttributes clause;
-  private final Map<String, String> sink = new LinkedHashMap<>();
+  private final Map<SinkAttribute, String> sink = new LinkedHashMap<>();
 
   private SinkClause(ClauseAttributes clause) {
     this.clause = clause;
@@ -33,20 +35,14 @@ final class SinkClause {
    */
   static List<Attribute> replacing(ClauseAttributes clause) throws StatusException {
     SinkClause translated = new SinkClause(clause).complete();
-    Map.of(
-            "user",
-            "",
-            "ssl",
-            "false",
-            "compression",
-            "none",
-            "rate_limit_bytes_per_second",
-            "0",
-            "linger_ms",
-            "0",
-            "backlog_order",
-            "in_order")
-        .forEach(translated.sink::putIfAbsent);
+    Stream.of(
+            SinkAttribute.USER,
+            SinkAttribute.SSL,
+            SinkAttribute.COMPRESSION,
+            SinkAttribute.RATE_LIMIT_BYTES_PER_SECOND,
+            SinkAttribute.LINGER_MS,
+            SinkAttribute.BACKLOG_ORDER)
+        .forEach(each -> translated.sink.putIfAbsent(each, each.defaultText()));
     return translated.attributes();
   }
 
@@ -55,31 +51,31 @@ final class SinkClause {
       throws StatusException {
     var translated = new SinkClause(clause);
     translated.read();
-    if (translated.sink.containsKey("password")) {
+    if (translated.sink.containsKey(SinkAttribute.PASSWORD)) {
       translated.sink.putIfAbsent(
-          "user", before.isSetUser() ? before.getUser() : DEFAULT_CREDENTIAL);
+          SinkAttribute.USER, before.isSetUser() ? before.getUser() : DEFAULT_CREDENTIAL);
     }
     return translated.attributes();
   }
 
   private SinkClause complete() throws StatusException {
     read();
-    if (!sink.containsKey("host")) {
+    if (!sink.containsKey(SinkAttribute.HOST)) {
       throw new StatusException(
           StatusCode.PIPE_ERROR,
           "The SINK clause names no receiver. Add 'node-urls', or 'ip' and 'port'.");
     }
-    sink.putIfAbsent("port", String.valueOf(PipeSinkStatements.DEFAULT_PORT));
-    if (sink.containsKey("user") || sink.containsKey("password")) {
-      sink.putIfAbsent("user", DEFAULT_CREDENTIAL);
-      sink.putIfAbsent("password", DEFAULT_CREDENTIAL);
+    sink.putIfAbsent(SinkAttribute.PORT, SinkAttribute.PORT.defaultText());
+    if (sink.containsKey(SinkAttribute.USER) || sink.containsKey(SinkAttribute.PASSWORD)) {
+      sink.putIfAbsent(SinkAttribute.USER, DEFAULT_CREDENTIAL);
+      sink.putIfAbsent(SinkAttribute.PASSWORD, DEFAULT_CREDENTIAL);
     }
     return this;
   }
 
   private List<Attribute> attributes() {
     return sink.entrySet().stream()
-        .map(one -> new Attribute(one.getKey(), one.getValue()))
+        .map(one -> new Attribute(one.getKey().key(), one.getValue()))
         .toList();
   }
 
@@ -89,20 +85,23 @@ final class SinkClause {
             "iotdb-thrift(-ssl|-sync|-async)?-(sink|connector)",
             "Use 'iotdb-thrift-sink' or 'iotdb-thrift-ssl-sink'")
         .filter(plugin -> plugin.contains("-ssl-"))
-        .ifPresent(plugin -> sink.put("ssl", "true"));
-    clause.flag("ssl.enable").ifPresent(tls -> sink.putIfAbsent("ssl", tls.toString()));
-    clause.take("ssl.trust-store-path").ifPresent(path -> sink.put("trust_store_path", path));
+        .ifPresent(plugin -> sink.put(SinkAttribute.SSL, "true"));
+    clause.flag("ssl.enable").ifPresent(tls -> sink.putIfAbsent(SinkAttribute.SSL, tls.toString()));
+    clause
+        .take("ssl.trust-store-path")
+        .ifPresent(path -> sink.put(SinkAttribute.TRUST_STORE_PATH, path));
     clause.forbid(
         "ssl.trust-store-pwd",
         "Use a PEM file, which needs no password, or set trust_store_pwd in the node's configuration");
-    clause.take("user", "username").ifPresent(user -> sink.put("user", user));
-    clause.take("password").ifPresent(password -> sink.put("password", password));
+    clause.take("user", "username").ifPresent(user -> sink.put(SinkAttribute.USER, user));
+    clause.take("password").ifPresent(password -> sink.put(SinkAttribute.PASSWORD, password));
     readAddress();
     readTraffic();
     String inOrder = "A pipe applies each change before it confirms it, and skips nothing";
     clause
         .flag("realtime-first")
-        .ifPresent(first -> sink.put("backlog_order", first ? "live_first" : "in_order"));
+        .ifPresent(
+            first -> sink.put(SinkAttribute.BACKLOG_ORDER, first ? "live_first" : "in_order"));
     clause.require("exception.conflict.resolve-strategy", "retry", inOrder);
     clause.require("load-tsfile-strategy", "sync", inOrder);
     clause.require(
@@ -125,8 +124,8 @@ final class SinkClause {
     Optional<String> host = clause.take("ip", "host", "node-urls");
     Optional<String> port = clause.take("port", "node-urls");
     if (clause.take("node-urls").isEmpty()) {
-      host.ifPresent(name -> sink.put("host", name));
-      port.ifPresent(number -> sink.put("port", number));
+      host.ifPresent(name -> sink.put(SinkAttribute.HOST, name));
+      port.ifPresent(number -> sink.put(SinkAttribute.PORT, number));
       return;
     }
     if (host.orElseThrow().contains(",")) {
@@ -136,8 +135,8 @@ final class SinkClause {
     }
     try {
       HostPort address = HostPort.parse(host.orElseThrow());
-      sink.put("host", address.host());
-      sink.put("port", String.valueOf(address.port()));
+      sink.put(SinkAttribute.HOST, address.host());
+      sink.put(SinkAttribute.PORT, String.valueOf(address.port()));
     } catch (IllegalArgumentException e) {
       throw clause.rejected("node-urls", ClauseAttributes.shown(e.getMessage()));
     }
@@ -146,13 +145,13 @@ final class SinkClause {
   private void readTraffic() throws StatusException {
     clause
         .require("compressor", "zstd|lz4|", "Use 'zstd' or 'lz4'")
-        .ifPresent(name -> sink.put("compression", name.isEmpty() ? "none" : name));
+        .ifPresent(name -> sink.put(SinkAttribute.COMPRESSION, name.isEmpty() ? "none" : name));
     number("rate-limit-bytes-per-second", 1)
-        .ifPresent(rate -> sink.put("rate_limit_bytes_per_second", rate));
-    number("batch.max-delay-seconds", 1_000).ifPresent(ms -> sink.put("linger_ms", ms));
-    number("batch.max-delay-ms", 1).ifPresent(ms -> sink.put("linger_ms", ms));
+        .ifPresent(rate -> sink.put(SinkAttribute.RATE_LIMIT_BYTES_PER_SECOND, rate));
+    number("batch.max-delay-seconds", 1_000).ifPresent(ms -> sink.put(SinkAttribute.LINGER_MS, ms));
+    number("batch.max-delay-ms", 1).ifPresent(ms -> sink.put(SinkAttribute.LINGER_MS, ms));
     if (!clause.flag("batch.enable").orElse(true)) {
-      sink.put("linger_ms", "0");
+      sink.put(SinkAttribute.LINGER_MS, "0");
     }
   }
 

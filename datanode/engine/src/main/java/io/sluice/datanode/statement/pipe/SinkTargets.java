@@ -1,12 +1,12 @@
 package io.sluice.datanode.statement.pipe;
 
 import io.sluice.common.config.HostPort;
-import io.sluice.common.rpc.PipeSinkChange;
 import io.sluice.common.rpc.PipeSinkInfo;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.HttpProxy;
 import io.sluice.common.sync.LinkAttributes;
 import io.sluice.common.sync.LinkPolicy;
+import io.sluice.common.sync.SinkAttribute;
 import io.sluice.sync.sender.config.SinkTarget;
 import java.util.Optional;
 
@@ -30,26 +30,27 @@ public final class SinkTargets {
    *     sink has
    */
   static SinkTarget after(SinkAttributes given, PipeSinkInfo sink) throws StatusException {
-    PipeSinkChange change = given.options().orElseGet(PipeSinkChange::new);
     var address =
-        new HostPort(given.host().orElse(sink.getHost()), given.port().orElse(sink.getPort()));
+        new HostPort(
+            given.get(SinkAttribute.HOST).orElse(sink.getHost()),
+            given.get(SinkAttribute.PORT).map(Integer::valueOf).orElse(sink.getPort()));
     try {
       return new SinkTarget(
           sink.getName(),
           address,
-          trustStoreAfter(change, sink),
+          trustStoreAfter(given, sink),
           LinkPolicy.of(new LinkAttributes(sink.getLinkAttributes()).with(given.link())));
     } catch (IllegalArgumentException e) {
       throw SinkAttributes.refused(e.getMessage());
     }
   }
 
-  private static Optional<String> trustStoreAfter(PipeSinkChange change, PipeSinkInfo sink) {
-    if (!change.isSetTls()) {
-      return Optional.ofNullable(sink.getTrustStore());
-    }
-    String named = change.isSetTrustStore() ? change.getTrustStore() : "";
-    return change.isTls() ? Optional.of(named) : Optional.empty();
+  private static Optional<String> trustStoreAfter(SinkAttributes given, PipeSinkInfo sink) {
+    Optional<String> tls = given.get(SinkAttribute.SSL);
+    return tls.isEmpty()
+        ? Optional.ofNullable(sink.getTrustStore())
+        : tls.filter(Boolean::parseBoolean)
+            .map(on -> given.get(SinkAttribute.TRUST_STORE_PATH).orElse(""));
   }
 
   /** Returns whether different servers may answer the two. */
