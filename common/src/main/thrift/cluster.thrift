@@ -171,6 +171,12 @@ struct JoinCatalog {
   2: required map<string, EnrolledBox> boxes
 }
 
+struct ReceivedSettingInfo {
+  /** A ReceivedSetting. */
+  1: required binary setting
+  2: required string managedSelection
+}
+
 /** What every DataNode caches: where everything is, and who may log in. Any change raises version. */
 struct Catalog {
   1: required i64 version
@@ -206,6 +212,9 @@ struct Catalog {
   16: optional FeatureLevelInfo features
   /** TTLs by device, or by a path that ends in .**; 0: points never expire. Absent: none. */
   20: optional map<string, i64> ttlRules
+  /** What receivers have set here, and the TTL rules among that. Since 0.5.0; absent: nothing. */
+  60: optional list<ReceivedSettingInfo> received
+  61: optional map<string, i64> receivedTtlRules
 }
 
 /** What is to be done to a catalog so that it is a later one. A whole list that is absent stays as it is. */
@@ -233,6 +242,8 @@ struct CatalogChange {
   21: optional map<string, SpaceQuotaInfo> quotas
   22: optional list<DeliveredDropInfo> deliveredDrops
   30: optional map<string, string> revoked
+  60: optional list<ReceivedSettingInfo> received
+  61: optional map<string, i64> receivedTtlRules
 }
 
 /** At most one of catalog and change is there; neither when the caller's version is the current one. */
@@ -471,6 +482,8 @@ struct SenderContact {
   14: optional i32 summarySeconds
   /** Of a data connection. Since 0.5.0. */
   15: optional string database
+  /** The tables of INSPECTED frames, by request. Since 0.5.0. */
+  16: optional map<i64, binary> answers
 }
 
 /** A peer that was refused before it had authenticated. Only its address can be trusted. */
@@ -619,6 +632,8 @@ struct SenderEvent {
   5: optional i64 endedMs
   6: optional string request
   7: optional string user
+  /** An AnswerTable or a SenderStatus. Since 0.5.0. */
+  8: optional binary content
 }
 struct SenderEventsResp {
   1: required Status status
@@ -841,6 +856,13 @@ struct ContinuousQueryInfo {
   9: optional string lastError
   /** In answers only: the bytes of QueryProgress. */
   10: optional binary progress
+}
+
+struct ReceivedQuery {
+  1: required ContinuousQueryInfo query
+  2: required i64 boundaryMs
+  /** The statement of the existing query of this name, which the receiver may replace. */
+  3: optional string replaces
 }
 struct JoinTokenInfo {
   1: required string id
@@ -1109,6 +1131,12 @@ service ConfigNodeService {
   Status enrol(1: EnrolReq req)
   /** The stored settings that concern the pipe of an enrolled box. Since 0.5.0. */
   DirectivesResp getBoxSettings(1: string name)
+  /** The stored settings that concern some senders. This and the next three calls are since 0.5.0. */
+  DirectivesResp getSettingsOfSenders(1: string senders)
+  SenderEventsResp getSenderStatuses(1: string senders, 2: string pipe)
+  SenderEventsResp getSenderAnswers(1: string senders, 2: i64 id)
+  /** Stores a receiver's settings (ReceivedSetting) and their queries, or none of them. */
+  Status acceptSettings(1: list<binary> settings, 2: list<ReceivedQuery> queries)
   /** At a box, the sink of a join with its password key, if there is one. Since 0.5.0. */
   PipeSinksResp getBoxSink()
 

@@ -14,11 +14,15 @@ import io.sluice.sql.statement.Select;
 import io.sluice.sql.statement.Statement;
 import io.sluice.sql.time.TimeContext;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.antlr.v4.runtime.CharStream;
 import org.antlr.v4.runtime.CharStreams;
+import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.UnbufferedTokenStream;
 import org.antlr.v4.runtime.atn.PredictionMode;
+import org.antlr.v4.runtime.misc.Interval;
 
 /** The grammar's public entry point. Stateless; any number of threads may parse at once. */
 public final class SqlParser {
@@ -32,6 +36,29 @@ public final class SqlParser {
    */
   public static String spelling(String node) {
     return node.startsWith("`") || selects(node) ? node : "`" + node + "`";
+  }
+
+  /** Splits a script at the semicolons outside quotes. */
+  public static List<String> split(String script) throws SqlException {
+    CharStream text = CharStreams.fromString(script);
+    var lexer = new BoundedLexer(text);
+    List<String> statements = new ArrayList<>();
+    try {
+      Interval open = null;
+      Token token;
+      do {
+        token = lexer.nextToken();
+        if (token.getType() != SqlGrammar.SEMI && token.getType() != Token.EOF) {
+          open = Interval.of(open == null ? token.getStartIndex() : open.a, token.getStopIndex());
+        } else if (open != null) {
+          statements.add(text.getText(open));
+          open = null;
+        }
+      } while (token.getType() != Token.EOF);
+    } catch (ParseRefusal refusal) {
+      throw refusal.meant();
+    }
+    return statements;
   }
 
   /** A node such as 1m, time or true means something else in a SELECT clause. */

@@ -171,7 +171,7 @@ public enum ProblemCode {
       Severity.CRITICAL,
       InCause.NONE,
       10,
-      "Correct the client. The file node.log of that node names the series and the cause."),
+      "Correct the client. The file node.log of that node names the series and the cause. For an edge, run INSPECT SENDERS name NODE_LOG."),
   DATA_LOST(
       Origin.NODE,
       Severity.CRITICAL,
@@ -207,7 +207,7 @@ public enum ProblemCode {
       Severity.WARNING,
       InCause.NONE,
       10,
-      "Check the clock, the time zone and the timestamp unit of the device. The file node.log of that node names it."),
+      "Check the clock, the time zone and the timestamp unit of the device. The file node.log of that node names it. For an edge, run INSPECT SENDERS name NODE_LOG."),
   RENEWAL(
       Origin.NODE,
       Severity.WARNING,

@@ -19,10 +19,12 @@ public record ManagedSelection(List<PathPattern> patterns) {
    * @throws IllegalArgumentException with a message that names the attribute, if it is invalid
    */
   public static Optional<ManagedSelection> of(LinkAttributes attributes) {
-    return LinkPolicy.parse(
-        attributes,
-        SinkAttribute.MANAGED_SELECTION,
-        text -> new ManagedSelection(parsePatterns(text)));
+    return LinkPolicy.parse(attributes, SinkAttribute.MANAGED_SELECTION, ManagedSelection::parse);
+  }
+
+  /** Reads a list of patterns like {@link #parsePatterns}. */
+  public static ManagedSelection parse(String text) {
+    return new ManagedSelection(parsePatterns(text));
   }
 
   /**
@@ -36,9 +38,13 @@ public record ManagedSelection(List<PathPattern> patterns) {
 
   /** Returns the first pattern of a selection that no single allowed pattern includes. */
   public Optional<PathPattern> firstOutside(PipeSelection selection) {
-    return selection.patterns().stream()
-        .filter(wanted -> patterns.stream().noneMatch(allowed -> allowed.includes(wanted)))
-        .findFirst();
+    return selection.patterns().stream().filter(wanted -> !includes(wanted)).findFirst();
+  }
+
+  /** Returns whether one allowed pattern includes all that {@code wanted} matches. */
+  public boolean includes(PathPattern wanted) {
+    return patterns.contains(wanted)
+        || patterns.stream().anyMatch(allowed -> allowed.includes(wanted));
   }
 
   @Override

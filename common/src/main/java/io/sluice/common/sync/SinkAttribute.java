@@ -38,7 +38,8 @@ public enum SinkAttribute {
   PROXY(String::strip, "", Feature.LINK_POLICIES),
   PROXY_USER(text -> text, "", Feature.LINK_POLICIES),
   PROXY_PASSWORD(text -> text, "", Feature.LINK_POLICIES, Trait.SECRET),
-  MANAGED_SELECTION(String::strip, "", Feature.SENDER_MANAGEMENT);
+  MANAGED_SELECTION(String::strip, "", Feature.SENDER_MANAGEMENT),
+  MANAGED_KINDS(ManagedKind::normalize, "", Feature.MANAGED_KINDS);
 
   /** IoTDB's name for a host that is an IPv4 address. */
   public static final String IP = "ip";

@@ -42,7 +42,7 @@ public final class SinkValues {
   static String host(String value) {
     boolean bracketed = value.startsWith("[") && value.endsWith("]");
     String host = bracketed ? value.substring(1, value.length() - 1) : value;
-    if (NetUtil.isValidIpV6Address(host) || !bracketed && isName(host)) {
+    if (NetUtil.isValidIpV6Address(host) || (!bracketed && isName(host))) {
       return host;
     }
     throw new IllegalArgumentException(

@@ -43,7 +43,7 @@ public record DatabaseTtl(String database, long databaseMs, NavigableMap<String,
     return own != null ? own : nearest(device, database.length(), rules, databaseMs);
   }
 
-  private static long nearest(
+  static long nearest(
       String path, int prefixCharsMin, NavigableMap<String, Long> rules, long otherwiseMs) {
     // A dot inside back quotes yields a prefix with an open quote, which no rule has.
     long nearestMs = otherwiseMs;

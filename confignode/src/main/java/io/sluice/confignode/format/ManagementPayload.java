@@ -1,6 +1,7 @@
 package io.sluice.confignode.format;
 
 import io.sluice.common.sync.manage.ManagementBytes;
+import io.sluice.common.sync.manage.ReceivedSetting;
 import io.sluice.common.sync.manage.SenderStatus;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.core.metadata.Sender;
@@ -14,17 +15,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The fields of the records about the management of senders: types 110 to 112. */
+/** The fields of the records about the management of senders: types 110 to 113. */
 final class ManagementPayload {
   private static final int DIRECTIVE_SET = 110;
   private static final int DIRECTIVE_GONE = 111;
   private static final int SENDER_HISTORY_SET = 112;
+  private static final int SETTING_RECEIVED = 113;
 
   private ManagementPayload() {}
 
   static int type(MetadataRecord.OfManagement record) {
     if (record instanceof MetadataRecord.DirectiveSet) {
       return DIRECTIVE_SET;
+    } else if (record instanceof MetadataRecord.SettingReceived) {
+      return SETTING_RECEIVED;
     }
     return record instanceof MetadataRecord.DirectiveGone ? DIRECTIVE_GONE : SENDER_HISTORY_SET;
   }
@@ -39,6 +43,8 @@ final class ManagementPayload {
     } else if (record instanceof MetadataRecord.SenderHistorySet set) {
       FieldBytes.writeText(out, set.sender());
       write(out, set.history());
+    } else if (record instanceof MetadataRecord.SettingReceived set) {
+      set.received().write(out);
     }
   }
 
@@ -67,6 +73,7 @@ final class ManagementPayload {
       case DIRECTIVE_GONE -> new MetadataRecord.DirectiveGone(FieldBytes.readText(in));
       case SENDER_HISTORY_SET ->
           new MetadataRecord.SenderHistorySet(FieldBytes.readText(in), readHistory(in));
+      case SETTING_RECEIVED -> new MetadataRecord.SettingReceived(ReceivedSetting.read(in));
       default -> null;
     };
   }

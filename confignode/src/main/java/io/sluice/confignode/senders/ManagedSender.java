@@ -2,7 +2,9 @@ package io.sluice.confignode.senders;
 
 import io.sluice.common.rpc.SenderEvent;
 import io.sluice.common.rpc.SenderManagement;
+import io.sluice.common.sync.ManagedKind;
 import io.sluice.common.sync.manage.Directive;
+import io.sluice.common.sync.manage.ManagementBytes;
 import io.sluice.common.sync.manage.Outcome;
 import io.sluice.common.sync.manage.SenderStatus;
 import io.sluice.common.time.TimePrecision;
@@ -39,7 +41,7 @@ record ManagedSender(
 
   /** Returns the directives that the sender is to be told. */
   List<Directive> toSend() {
-    List<Directive> open = open().toList();
+    List<Directive> open = open().filter(directive -> lacking(directive).isEmpty()).toList();
     return Stream.concat(
             open.stream().filter(Directive.Setting.class::isInstance),
             open.stream().filter(Directive.Request.class::isInstance).limit(REQUESTS_SENT_MAX))
@@ -48,7 +50,23 @@ record ManagedSender(
 
   private Stream<Directive> open() {
     return directives.stream()
-        .filter(directive -> history.outcomes().isOpen(directive) && !isExpired(directive));
+        .filter(directive -> history.outcomes().isOpen(directive) && !isExpired(directive))
+        .filter(directive -> !isMoot(directive));
+  }
+
+  /** A sender that does not allow a kind has no value of it that could be removed. */
+  private boolean isMoot(Directive directive) {
+    return directive instanceof Directive.Setting setting
+        && setting.value().isEmpty()
+        && history.lacks(directive).isPresent();
+  }
+
+  /** Returns a kind that keeps the sender from carrying out the statement of an open directive. */
+  private Optional<ManagedKind> lacking(Directive directive) {
+    return directives.stream()
+        .filter(other -> other.id() == directive.id() && !isMoot(other))
+        .flatMap(other -> history.lacks(other).stream())
+        .findFirst();
   }
 
   private boolean isExpired(Directive directive) {
@@ -82,10 +100,15 @@ record ManagedSender(
   /** Lists the failed settings, and the latest request if it has failed or found differences. */
   String failures() {
     if (!history.isManaged()) {
-      return open().findAny().isPresent() ? whyNotManaged() : "";
+      return open().anyMatch(one -> one instanceof Directive.Setting || one.needs().isEmpty())
+          ? whyNotManaged()
+          : "";
     }
     Optional<Directive> latestRequest =
-        directives.stream().filter(Directive.Request.class::isInstance).reduce((a, b) -> b);
+        directives.stream()
+            .filter(
+                one -> one instanceof Directive.Request request && !request.kind().isInspection())
+            .reduce((a, b) -> b);
     Map<String, List<String>> byCause = new LinkedHashMap<>();
     for (Directive directive : directives) {
       if (directive instanceof Directive.Setting || latestRequest.equals(Optional.of(directive))) {
@@ -105,6 +128,12 @@ record ManagedSender(
   private Optional<String> problem(Directive directive) {
     if (history.outcomes().isOpen(directive) && isExpired(directive)) {
       return Optional.of(EXPIRED);
+    }
+    if (isMoot(directive)) {
+      return Optional.empty();
+    }
+    if (history.outcomes().isOpen(directive) && lacking(directive).isPresent()) {
+      return lacking(directive).map(ManagedKind::notAllowed);
     }
     return history
         .outcomes()
@@ -139,13 +168,32 @@ record ManagedSender(
     } else if (outcome.isPresent()) {
       event = event(request.id(), outcome.get().state().name(), outcome.get().message());
     } else {
-      event = event(request.id(), "PENDING", history.isManaged() ? "" : whyNotManaged());
+      event =
+          event(
+              request.id(),
+              "PENDING",
+              history.isManaged() ? problem(request).orElse("") : whyNotManaged());
     }
     return Optional.of(event.setRequest(request.text(precision)).setUser(request.user()));
   }
 
   private SenderEvent event(long beganMs, String state, String text) {
     return new SenderEvent(SenderConverter.pipe(sender), beganMs, state, text);
+  }
+
+  /**
+   * Returns the sender's state with its latest status, or with the reason why it is not managed.
+   */
+  SenderEvent status() {
+    SenderEvent event = event(0, sender.state().name(), history.isManaged() ? "" : whyNotManaged());
+    history
+        .status()
+        .filter(SenderStatus::isManaged)
+        .ifPresent(
+            status ->
+                event.setContent(
+                    ManagementBytes.encode(out -> ManagementBytes.write(out, status))));
+    return event;
   }
 
   Stream<SenderEvent> outages() {

@@ -1,5 +1,6 @@
 package io.sluice.confignode.senders;
 
+import io.sluice.common.collect.LastUsed;
 import io.sluice.common.rpc.DirectResp;
 import io.sluice.common.rpc.SenderContact;
 import io.sluice.common.rpc.SenderEvent;
@@ -22,8 +23,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.thrift.TBaseHelper;
 
 /**
  * Joins the stored directives with the rows and histories of the senders (ADR 80). Reads no clock.
@@ -31,6 +35,11 @@ import java.util.stream.Stream;
  */
 final class SenderDirectives {
   private static final int EVENTS_MAX = 20_000;
+  private static final int INSPECTED_SENDERS_MAX = 100;
+  private static final int ANSWERS_MAX = 500;
+
+  /** Senders beyond this size of one reply get their directives with a later heartbeat. */
+  private static final int REPLY_BYTES_MAX = 8 << 20;
 
   private final Supplier<ClusterImage> image;
   private final SenderTable table;
@@ -41,6 +50,11 @@ final class SenderDirectives {
 
   private DirectiveIndex index = new DirectiveIndex(List.of());
   private long lastId;
+
+  /** The answers to inspections. They are soon outdated, so they are not replicated. */
+  private final Map<AnswerKey, ByteBuffer> answers = new LastUsed<>(ANSWERS_MAX);
+
+  private record AnswerKey(String sender, long requestId) {}
 
   SenderDirectives(Supplier<ClusterImage> image, SenderTable table, SenderHistories histories) {
     this.image = image;
@@ -53,22 +67,42 @@ final class SenderDirectives {
    * the managed senders, by channel.
    */
   Map<String, ByteBuffer> answer(SendersReport report, long nowMs) {
-    Map<String, ByteBuffer> answers = new HashMap<>();
+    Map<String, ByteBuffer> replies = new HashMap<>();
+    int bytes = 0;
     for (SenderContact contact : report.getContacts()) {
       Optional<Sender> row = contact.isSetReport() ? table.rowOf(contact) : Optional.empty();
       if (row.filter(this::isActive).isPresent()) {
         SenderStatus status =
             ManagementBytes.decode(contact.getReport(), ManagementBytes::readStatus);
         histories.reported(row.get().key(), status, index().lastId());
-        if (status.isManaged()) {
+        if (contact.isSetAnswers()) {
+          keepAnswers(row.get(), contact.getAnswers());
+        }
+        if (status.isManaged() && bytes < REPLY_BYTES_MAX) {
           List<Directive> open = managed(row.get(), nowMs).toSend();
-          answers.put(
-              contact.getChannel(),
-              ManagementBytes.encode(out -> ManagementBytes.write(out, open)));
+          ByteBuffer reply = ManagementBytes.encode(out -> ManagementBytes.write(out, open));
+          replies.put(contact.getChannel(), reply);
+          bytes += reply.remaining();
         }
       }
     }
-    return answers;
+    return replies;
+  }
+
+  /** An answer that nobody has asked for must not displace others. */
+  private void keepAnswers(Sender row, Map<Long, ByteBuffer> reported) {
+    for (Directive directive : index().of(row)) {
+      if (isInspection(directive) && reported.containsKey(directive.id())) {
+        // The buffer shares its array with the whole report.
+        answers.put(
+            new AnswerKey(row.key(), directive.id()),
+            TBaseHelper.copyBinary(reported.get(directive.id())));
+      }
+    }
+  }
+
+  private static boolean isInspection(Directive directive) {
+    return directive instanceof Directive.Request request && request.kind().isInspection();
   }
 
   /** Gives the directives of a statement their ID, and returns the command that stores them. */
@@ -79,22 +113,51 @@ final class SenderDirectives {
           StatusCode.PIPE_ERROR,
           "No sender matches %s. Use a Name or a ClusterId from SHOW SENDERS.".formatted(scope));
     }
+    if (isInspection(directives.get(0))) {
+      checkInspection(scope, directives);
+    }
     lastId = Math.max(Math.max(lastId, index().lastId()) + 1, nowMs);
     return new ManagementCommand.Direct(
         scope, directives.stream().map(directive -> directive.withId(lastId)).toList());
+  }
+
+  private void checkInspection(SenderScope scope, List<Directive> request) throws StatusException {
+    DirectResp count = count(scope, request);
+    if (count.getSenders() > INSPECTED_SENDERS_MAX) {
+      throw new StatusException(
+          StatusCode.PIPE_ERROR,
+          "%s matches %d senders, but one statement can inspect at most %d."
+              .formatted(scope, count.getSenders(), INSPECTED_SENDERS_MAX));
+    }
+    if (count.getNotManaged() == count.getSenders()) {
+      throw new StatusException(
+          StatusCode.PIPE_ERROR, request.get(0).needs().orElseThrow().notAllowed());
+    }
+  }
+
+  /** Returns the settings that are the newest of their attribute for any sender in a scope. */
+  Set<Directive> settingsOf(SenderScope scope) {
+    return rows(scope).flatMap(row -> settingsOf(row).stream()).collect(Collectors.toSet());
   }
 
   List<Directive> settingsOf(Sender sender) {
     return index().of(sender).stream().filter(Directive.Setting.class::isInstance).toList();
   }
 
-  /** Counts the senders in a scope. */
-  DirectResp count(SenderScope scope) {
+  /** Counts the senders in the scope of some directives. */
+  DirectResp count(SenderScope scope, List<Directive> directives) {
     List<Sender> rows = rows(scope).toList();
     return new DirectResp()
         .setSenders(rows.size())
         .setUnreachable(rows.stream().filter(row -> row.state().isOutage()).count())
-        .setNotManaged(rows.stream().filter(row -> !histories.of(row.key()).isManaged()).count());
+        .setNotManaged(
+            rows.stream()
+                .map(row -> histories.of(row.key()))
+                .filter(
+                    history ->
+                        !history.isManaged()
+                            || directives.stream().anyMatch(one -> history.lacks(one).isPresent()))
+                .count());
   }
 
   /** Adds the columns about management to the rows of senders that can receive directives. */
@@ -120,6 +183,22 @@ final class SenderDirectives {
         rows(scope)
             .flatMap(row -> managed(row, nowMs).requests())
             .filter(event -> id == 0 || event.getBeganMs() == id));
+  }
+
+  /** Lists one request like {@link #requests}, with the answers that have arrived. */
+  List<SenderEvent> answers(SenderScope scope, long id, long nowMs) throws StatusException {
+    List<SenderEvent> events = requests(scope, id, nowMs);
+    for (SenderEvent event : events) {
+      event.setContent(
+          answers.get(
+              new AnswerKey(
+                  Sender.key(event.getPipe().getClusterId(), event.getPipe().getName()), id)));
+    }
+    return events;
+  }
+
+  List<SenderEvent> statuses(SenderScope scope, long nowMs) throws StatusException {
+    return newestFirst(rows(scope).map(row -> managed(row, nowMs).status()));
   }
 
   List<SenderEvent> outages(SenderScope scope, long nowMs) throws StatusException {

@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -129,9 +130,24 @@ public final class SenderMonitor implements AutoCloseable {
     return directives.settingsOf(box.asSender(wallClock.nowMs()));
   }
 
-  /** Counts the senders in a scope. */
-  public synchronized DirectResp count(SenderScope scope) {
-    return directives.count(scope);
+  /** Returns the stored settings that concern the senders in a scope. */
+  public synchronized Set<Directive> settingsOf(SenderScope scope) {
+    return directives.settingsOf(scope);
+  }
+
+  /** Counts the senders in the scope of some directives. */
+  public synchronized DirectResp count(SenderScope scope, List<Directive> wanted) {
+    return directives.count(scope, wanted);
+  }
+
+  /** Lists the senders in a scope with their latest statuses. */
+  public synchronized List<SenderEvent> statuses(SenderScope scope) throws StatusException {
+    return directives.statuses(scope, wallClock.nowMs());
+  }
+
+  /** Lists an inspection of the senders in a scope with its answers. */
+  public synchronized List<SenderEvent> answers(SenderScope scope, long id) throws StatusException {
+    return directives.answers(scope, id, wallClock.nowMs());
   }
 
   /** Lists the requests to the senders in a scope; {@code id} is 0 for all requests. */

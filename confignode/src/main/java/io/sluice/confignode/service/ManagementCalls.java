@@ -4,6 +4,7 @@ import io.sluice.common.node.NodeConfiguration;
 import io.sluice.common.rpc.DirectResp;
 import io.sluice.common.rpc.DirectivesInfo;
 import io.sluice.common.rpc.DirectivesResp;
+import io.sluice.common.rpc.ReceivedQuery;
 import io.sluice.common.rpc.SenderEvent;
 import io.sluice.common.rpc.SenderEventsResp;
 import io.sluice.common.rpc.Status;
@@ -11,14 +12,22 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.sync.BoxName;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.ManagementBytes;
+import io.sluice.common.sync.manage.ReceivedSetting;
+import io.sluice.confignode.core.command.AcceptSettings;
+import io.sluice.confignode.core.command.ContinuousQueryCommand;
 import io.sluice.confignode.core.command.ManagementCommand;
 import io.sluice.confignode.core.metadata.Enrolment;
 import io.sluice.confignode.core.metadata.SenderScope;
 import io.sluice.confignode.core.metadata.StoredDirective;
 import io.sluice.confignode.raft.MetadataGroup;
+import io.sluice.confignode.raft.NotLeadingException;
+import io.sluice.confignode.thrift.ContinuousQueryConverter;
+import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.Predicate;
+import org.apache.thrift.TBaseHelper;
 
-/** Calls about the settings and requests for senders. */
+/** Calls about the settings and requests for senders, and about the settings from receivers. */
 abstract class ManagementCalls extends JoinCalls {
   ManagementCalls(LeaderCalls leading, NodeConfiguration own, MetadataGroup metadata) {
     super(leading, own, metadata);
@@ -34,7 +43,7 @@ abstract class ManagementCalls extends JoinCalls {
           ManagementCommand.Direct command = leader.senders().direct(scope, directives);
           leader.decide(command);
           long id = command.directives().get(0).id();
-          return leader.senders().count(scope).setId(id).setStatus(succeeded());
+          return leader.senders().count(scope, directives).setId(id).setStatus(succeeded());
         },
         DirectResp::new);
   }
@@ -52,14 +61,42 @@ abstract class ManagementCalls extends JoinCalls {
   @Override
   public DirectivesResp getSenderSettings() {
     return leading.answer(
-        leader ->
-            new DirectivesResp(succeeded())
-                .setDirectives(
-                    metadata.currentImage().management().directives().values().stream()
-                        .filter(stored -> stored.directive() instanceof Directive.Setting)
-                        .map(ManagementCalls::info)
-                        .toList()),
+        leader -> stored(Directive.Setting.class::isInstance), DirectivesResp::new);
+  }
+
+  @Override
+  public DirectivesResp getSettingsOfSenders(String senders) {
+    return leading.answer(
+        leader -> stored(leader.senders().settingsOf(new SenderScope(senders, ""))::contains),
         DirectivesResp::new);
+  }
+
+  private DirectivesResp stored(Predicate<Directive> wanted)
+      throws NotLeadingException, InterruptedException {
+    return new DirectivesResp(succeeded())
+        .setDirectives(
+            metadata.currentImage().management().directives().values().stream()
+                .filter(stored -> wanted.test(stored.directive()))
+                .map(ManagementCalls::info)
+                .toList());
+  }
+
+  @Override
+  public Status acceptSettings(List<ByteBuffer> settings, List<ReceivedQuery> queries) {
+    return leading.decide(
+        new AcceptSettings(
+            settings.stream()
+                .map(TBaseHelper::byteBufferToByteArray)
+                .map(bytes -> ManagementBytes.decode(bytes, ReceivedSetting::read))
+                .toList(),
+            queries.stream().map(ManagementCalls::query).toList()));
+  }
+
+  private static AcceptSettings.Query query(ReceivedQuery received) {
+    return new AcceptSettings.Query(
+        new ContinuousQueryCommand.CreateContinuousQuery(
+            ContinuousQueryConverter.query(received.getQuery()), received.getBoundaryMs()),
+        received.getReplaces());
   }
 
   @Override
@@ -94,6 +131,16 @@ abstract class ManagementCalls extends JoinCalls {
   @Override
   public SenderEventsResp getSenderOutages(String senders) {
     return events(leader -> leader.senders().outages(new SenderScope(senders, "")));
+  }
+
+  @Override
+  public SenderEventsResp getSenderStatuses(String senders, String pipe) {
+    return events(leader -> leader.senders().statuses(new SenderScope(senders, pipe)));
+  }
+
+  @Override
+  public SenderEventsResp getSenderAnswers(String senders, long id) {
+    return events(leader -> leader.senders().answers(new SenderScope(senders, ""), id));
   }
 
   private SenderEventsResp events(LeaderCalls.Work<List<SenderEvent>> list) {

@@ -7,8 +7,13 @@ import io.sluice.common.rpc.DataNodeLocation;
 import io.sluice.common.rpc.DatabaseInfo;
 import io.sluice.common.rpc.DeliveredDropInfo;
 import io.sluice.common.rpc.PartingRegion;
+import io.sluice.common.rpc.ReceivedSettingInfo;
 import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.rpc.SpaceQuotaInfo;
+import io.sluice.common.sync.ManagedKind;
+import io.sluice.common.sync.SinkAttribute;
+import io.sluice.common.sync.manage.ManagementBytes;
+import io.sluice.common.sync.manage.ReceivedSetting;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.Database;
 import io.sluice.confignode.core.metadata.Identity;
@@ -38,6 +43,8 @@ public final class CatalogConverter {
         .setDeliveredDrops(deliveredDrops(image))
         .setTemplates(TemplateConverter.templates(image))
         .setTemplatePaths(TemplateConverter.paths(image))
+        .setReceived(received(image))
+        .setReceivedTtlRules(receivedTtlRules(image))
         .setFunctions(image.functions())
         .setJoins(JoinConverter.catalog(image.users().joins()));
   }
@@ -108,6 +115,9 @@ public final class CatalogConverter {
     if (!before.databases().ttlRules().equals(image.databases().ttlRules())) {
       change.setTtlRules(image.databases().ttlRules());
     }
+    if (!received(before).equals(received(image))) {
+      change.setReceived(received(image)).setReceivedTtlRules(receivedTtlRules(image));
+    }
     if (!before.users().equals(image.users())) {
       change.setUsers(UserConverter.users(image)).setRoles(UserConverter.roles(image));
     }
@@ -134,6 +144,27 @@ public final class CatalogConverter {
                     database,
                     new SpaceQuotaInfo(quota.devices(), quota.series(), quota.diskBytes())));
     return quotas;
+  }
+
+  private static List<ReceivedSettingInfo> received(ClusterImage image) {
+    return image.management().received().values().stream()
+        .map(
+            one ->
+                new ReceivedSettingInfo(
+                    ManagementBytes.encode(one::write),
+                    image
+                        .pipes()
+                        .sinks()
+                        .get(one.sink())
+                        .options()
+                        .link()
+                        .get(SinkAttribute.MANAGED_SELECTION)))
+        .toList();
+  }
+
+  private static Map<String, Long> receivedTtlRules(ClusterImage image) {
+    ReceivedSetting ttl = image.management().received().get(ManagedKind.TTL.key());
+    return ttl == null ? Map.of() : ttl.ttlRules();
   }
 
   private static Map<String, String> revoked(ClusterImage image) {

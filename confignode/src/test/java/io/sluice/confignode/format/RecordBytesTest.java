@@ -28,6 +28,7 @@ import io.sluice.common.sync.NamePattern;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.Outcomes;
+import io.sluice.common.sync.manage.ReceivedSetting;
 import io.sluice.common.sync.manage.SenderStatus;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
@@ -406,6 +407,16 @@ class RecordBytesTest {
                       new SenderStatus("root.**", Map.of("port", "2"), Outcomes.NONE, 7, 8)),
                   List.of(new SenderHistory.Outage(Sender.State.SILENT, "c", 1, 2)))));
 
+  private static final List<MetadataRecord> RECEIVED =
+      List.of(
+          new MetadataRecord.SettingReceived(
+              new ReceivedSetting(
+                  "s",
+                  new Directive.Setting(5, "u", "ttl", "v"),
+                  List.of(PathPattern.parse("root.**")),
+                  Map.of("root.**", 7L),
+                  List.of("q"))));
+
   private static final List<MetadataRecord> BALANCE =
       List.of(
           new MetadataRecord.LogSplitSet(new LogSplit(5, new UUID(3, 4), List.of(6), false, 1_000)),
@@ -458,6 +469,7 @@ class RecordBytesTest {
                 QUERY_PROGRESS,
                 BALANCE,
                 PROBLEMS,
+                RECEIVED,
                 List.of(new MetadataRecord.FeatureLevelSet(3)))
             .flatMap(List::stream)
             .map(MetadataRecord::getClass)
@@ -651,6 +663,15 @@ class RecordBytesTest {
         .isEqualTo(golden("query-state-v1.hex"));
     ClusterImage image =
         ClusterImage.EMPTY.replay(RECORDS).replay(CONTINUOUS_QUERIES).replay(records);
+    assertThat(SnapshotBytes.read(SnapshotBytes.of(image), "snapshot")).isEqualTo(image);
+  }
+
+  @Test
+  void aReceivedSettingIsTheGoldenBytesAndSurvivesSnapshots() throws IOException {
+    Proposal proposal = new Proposal(ID, 5, 40, RECEIVED);
+    assertThat(hex(proposal.toBytes())).isEqualTo(golden("received-setting-v1.hex"));
+    ClusterImage image = ClusterImage.EMPTY.replay(RECORDS).replay(RECEIVED);
+    assertThat(image.management().received()).containsOnlyKeys("ttl");
     assertThat(SnapshotBytes.read(SnapshotBytes.of(image), "snapshot")).isEqualTo(image);
   }
 

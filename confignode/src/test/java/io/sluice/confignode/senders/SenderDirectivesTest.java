@@ -163,7 +163,7 @@ class SenderDirectivesTest {
     nowMs += DAY_MS;
     table.advance(nowMs);
 
-    assertThat(directives.count(scope("*")).getUnreachable()).isOne();
+    assertThat(directives.count(scope("*"), List.of()).getUnreachable()).isOne();
     assertThat(directives.requests(scope("*"), 0, nowMs))
         .extracting(SenderEvent::getState)
         .containsExactly("PENDING");
@@ -213,5 +213,26 @@ class SenderDirectivesTest {
 
     decide(new SaveSenders(List.of(), List.copyOf(table.snapshot().keySet())));
     assertThat(image.management().histories()).isEmpty();
+  }
+
+  @Test
+  void aReleasedSenderGetsNothingOfAStatementThatItCannotRead() throws StatusException {
+    heartbeat("site1");
+    var linger = new Directive.Setting(0, "ann", "linger_ms", "1");
+    decide(
+        directives.command(
+            scope("*"),
+            List.of(linger, new Directive.Setting(0, "ann", "ttl", "root.** 1d")),
+            nowMs));
+    decide(
+        new ManagementCommand.Direct(
+            scope("*"),
+            List.of(
+                new Directive.Request(
+                    nowMs + 1, "ann", Directive.Kind.NODE_LOG, PipeSelection.ALL))));
+    assertThat(heartbeat("site1")).isEmpty();
+    long id = nowMs;
+    direct("site1", new Directive.Setting(0, "ann", "ttl", ""));
+    assertThat(heartbeat("site1")).containsExactly(linger.withId(id));
   }
 }

@@ -18,6 +18,7 @@ import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.time.WallClock;
 import io.sluice.common.tls.CertificateWatch;
 import io.sluice.datanode.access.CatalogUsers;
+import io.sluice.datanode.access.DefaultRootPassword;
 import io.sluice.datanode.access.SendingUsers;
 import io.sluice.datanode.access.Users;
 import io.sluice.datanode.catalog.CatalogCache;
@@ -51,15 +52,19 @@ import io.sluice.datanode.session.Sessions;
 import io.sluice.datanode.statement.StatementContext;
 import io.sluice.datanode.statement.StatementExecutor;
 import io.sluice.datanode.statement.cluster.ServerVersion;
+import io.sluice.datanode.statement.pipe.ManagedSettings;
 import io.sluice.datanode.statement.running.RunningQueries;
 import io.sluice.datanode.task.BackgroundTasks;
 import io.sluice.datanode.verify.PipeVerifier;
+import io.sluice.sql.statement.Secret;
+import io.sluice.sql.statement.UserStatement;
 import io.sluice.storage.read.QueryMemory;
 import io.sluice.storage.tsfile.cut.ChunkCutter;
 import io.sluice.storage.tsfile.write.SealOptions;
 import io.sluice.storage.tsfile.write.TsFileSealer;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -135,7 +140,8 @@ public final class DataNode implements AutoCloseable {
     // DELETE DATABASE took this node for stopped until its internal port opened (ADR 37).
     cluster.awaitCurrentCatalog();
     provision(engine.statements());
-    acceptManagement(engine.statements(), pipes, tasks);
+    replaceDefaultPassword(engine.statements());
+    acceptManagement(engine, pipes, tasks);
     Sessions sessions =
         engine.sessions(
             users, node.options.clients().sessions(), memory, node.metrics.registry(), node.clock);
@@ -168,13 +174,27 @@ public final class DataNode implements AutoCloseable {
     }
   }
 
+  /** Runs before any port opens for clients. A password that somebody has chosen stays. */
+  private void replaceDefaultPassword(StatementExecutor statements) throws IOException {
+    String password = System.getenv().getOrDefault("SLUICE_ROOT_PASSWORD", "");
+    if (!password.isEmpty() && new DefaultRootPassword(cluster.catalog).inUse()) {
+      try {
+        statements.execute(
+            "",
+            new UserStatement.SetPassword("root", new Secret(password)),
+            new StatementContext("root", ZoneOffset.UTC));
+      } catch (StatusException e) {
+        throw new IOException("Cannot apply SLUICE_ROOT_PASSWORD: " + e.getMessage(), e);
+      }
+    }
+  }
+
   /** Receivers manage a cluster through its DataNode with the lowest ID. */
-  private void acceptManagement(
-      StatementExecutor statements, PipeService pipes, BackgroundTasks tasks) {
+  private void acceptManagement(Engine engine, PipeService pipes, BackgroundTasks tasks) {
     var ports =
         new ManagementAgent.Ports(
             pipes,
-            statements.directed(),
+            engine.directives(cluster.catalog, Path.of(System.getProperty("sluice.logs", "logs"))),
             tasks,
             () ->
                 cluster.catalog.catalog().getDataNodes().stream()
@@ -224,7 +244,14 @@ public final class DataNode implements AutoCloseable {
   private void startMaintenance(PipeService pipes, UnknownRegions unknown) {
     RegionHost host = regions.host;
     host.mergeAsAllowedBy(unknown.protect(pipes.floors()));
-    SureExpiry expiry = new SureExpiry(regions.expiry, cluster.catalog::confirmedMsAgo);
+    SureExpiry expiry =
+        new SureExpiry(
+            regions.expiry,
+            cluster.catalog::confirmedMsAgo,
+            ttl ->
+                ManagedSettings.optIn(ttl.sink(), pipes.pipes())
+                    .filter(ttl::isAllowedBy)
+                    .isPresent());
     host.expireBy(expiry);
     pipes.backlog().dropExpiredFirst(new ExpiredFiles(host, expiry));
     regions.files.reportDamageTo(host::suspect);
@@ -258,7 +285,8 @@ public final class DataNode implements AutoCloseable {
             tasks,
             new ClusterTasks(nodeId, catalog, regions.routes, tasks),
             new RunningQueries(nodeId, WallClock.SYSTEM),
-            UsageMeters.start(node, pipes)),
+            UsageMeters.start(node, pipes),
+            new ReceivedMqttRules(node.settings, catalog)),
         StatementExecutor.Options.of(node.settings),
         WallClock.SYSTEM);
   }

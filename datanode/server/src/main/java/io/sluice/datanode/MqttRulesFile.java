@@ -47,7 +47,7 @@ final class MqttRulesFile implements Reconfiguration.Listener, Supplier<Rules> {
   /** Throws if the file has a mistake and the node has never accepted one. */
   MqttRulesFile(Settings settings, NodeProblems problems) throws IOException {
     this.file = settings.confFile(NAME);
-    this.copy = settings.folder(Parameters.DN_SYSTEM_DIR).resolve("mqtt-rules.accepted");
+    this.copy = acceptedCopy(settings);
     this.problems = problems;
     try {
       accept(read(file));
@@ -62,6 +62,10 @@ final class MqttRulesFile implements Reconfiguration.Listener, Supplier<Rules> {
       LOG.error("{}", problem);
       problems.report(ProblemCode.MQTT_RULES, problem);
     }
+  }
+
+  static Path acceptedCopy(Settings settings) {
+    return settings.folder(Parameters.DN_SYSTEM_DIR).resolve("mqtt-rules.accepted");
   }
 
   /** Reads a file. A missing file has no rules, and an error names the file and its mistakes. */

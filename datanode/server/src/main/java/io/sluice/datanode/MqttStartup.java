@@ -45,13 +45,14 @@ final class MqttStartup {
     }
     MqttRulesFile rules = new MqttRulesFile(settings, problems);
     node.reconfiguration.onReloadOfFiles(rules);
+    var received = new ReceivedMqttRules(settings, cluster.catalog);
     MqttService service =
         resources.add(
             new MqttService(
                 MqttOptions.of(settings),
                 sessions,
                 parser(settings, lines),
-                rules,
+                () -> received.before(rules.get()),
                 node.metrics.registry(),
                 problems,
                 node.clock,

@@ -141,4 +141,32 @@ abstract class FleetCases extends ConsoleSteps {
     eventually(() -> assertThat(browser.text("tbody")).doesNotContain("root.secret.**"));
     run(fleet.cloud(), "ALTER SENDERS '*' RESET backlog_order, rate_limit_bytes_per_second");
   }
+
+  @Test
+  @Order(4)
+  void anEdgeIsConfiguredAndInspectedOnItsPage() throws Exception {
+    run(
+        fleet.edge(1),
+        "ALTER PIPESINK cloud (managed_selection='root.plant.**', managed_kinds='mqtt_rules, series, log')");
+    openEdge();
+    browser.awaitText(".configuration", "Not set from here", "Not allowed by the edge");
+    browser.click("[data-kind=mqtt_rules] button");
+    browser.type("textarea", "[other/#]\nignore = true");
+    browser.press("Dry run");
+    browser.awaitText("dialog", "site01", "Rejects", "root.other.** is outside");
+    screenshot("fleet-dry-run");
+    browser.type("textarea", "# <b>it's</b>\n[plant/debug]\nignore = true");
+    browser.press("Apply");
+    browser.awaitText(".configuration", "<b>it's</b>", "plant/debug");
+
+    browser.press("Inspect");
+    browser.press("Ask");
+    browser.awaitText("[aria-label=Requests] tbody tr", "INSPECT SERIES", "Done");
+    screenshot("fleet-configured");
+    browser.press("Show answer");
+    browser.awaitText(".answer", "root.plant.oven", "LastValue");
+    screenshot("fleet-answer");
+    browser.keys(Keys.ESCAPE);
+    run(fleet.cloud(), "ALTER SENDERS '*' RESET mqtt_rules");
+  }
 }

@@ -147,12 +147,15 @@ problems
 // ---- management of senders
 
 management
-  : ALTER SENDERS senders (PIPE pipe=identifier)? SET attribute (COMMA attribute)*        # setSenders
+  : EXPLAIN? ALTER SENDERS senders (PIPE pipe=identifier)? SET attribute (COMMA attribute)* # setSenders
   | ALTER SENDERS senders (PIPE pipe=identifier)? RESET attributeKey (COMMA attributeKey)* # resetSenders
   | (VERIFY | REPAIR) SENDERS senders                                                     # compareSenders
   | FETCH SENDERS senders FROM LPAREN select RPAREN                                       # fetchSenders
   | STOP SENDER REQUEST INT                                                               # stopSenderRequest
-  | SHOW SENDER SETTINGS                                                                  # showSenderSettings
+  | INSPECT SENDERS senders subject=identifier path?                                      # inspectSenders
+  | SHOW SENDER ANSWER INT senders?                                                       # showSenderAnswer
+  | SHOW RECEIVED SETTINGS                                                                # showReceivedSettings
+  | SHOW SENDER SETTINGS senders?                                                         # showSenderSettings
   | SHOW SENDER (REQUESTS senders? | REQUEST INT)                                         # showSenderRequests
   | SHOW SENDER OUTAGES senders?                                                          # showSenderOutages
   ;
@@ -277,7 +280,8 @@ serverKeyword
 
 identifier : ID | QUOTED_ID | DURATION | EXPONENT | keyword | serverKeyword ;
 keyword
-  : ADD | ALIAS | ALIGN | ALIGNED | ALL | ALTER | AND | AS | ASC | ATTRIBUTES | AVAILABLE | BEGIN | BETWEEN | BLOCKED
+  : ANSWER | INSPECT | RECEIVED
+  | ADD | ALIAS | ALIGN | ALIGNED | ALL | ALTER | AND | AS | ASC | ATTRIBUTES | AVAILABLE | BEGIN | BETWEEN | BLOCKED
   | BOUNDARY | BY | CACHE | CASE | CHILD | CLEAR | CLUSTER | CLUSTERID | CONFIGNODE | CONFIGNODES | CONFIGURATION
   | CONTAINS | CONTINUOUS | COUNT | CQ | CQS | CREATE | DATA | DATABASE | DATABASES | DATANODE | DATANODES | DEACTIVATE
   | DELETE | DESC | DETACHED | DETAILS | DEVICE | DEVICES | DISABLE | DISCARD | DROP | ELSE | END | EVERY | EXISTS | EXPLAIN

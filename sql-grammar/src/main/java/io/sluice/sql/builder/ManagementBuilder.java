@@ -6,6 +6,7 @@ import io.sluice.sql.refusal.ParseRefusal;
 import io.sluice.sql.statement.ManagementStatement;
 import io.sluice.sql.statement.PipeStatement;
 import io.sluice.sql.time.TimeContext;
+import java.util.Locale;
 import org.antlr.v4.runtime.tree.TerminalNode;
 
 /** Builds the statements with which a receiver manages its senders. */
@@ -14,8 +15,10 @@ record ManagementBuilder(TimeContext moment) {
 
   ManagementStatement of(SqlGrammar.ManagementContext context) {
     if (context instanceof SqlGrammar.SetSendersContext set) {
-      return new ManagementStatement.Set(
-          senders(set.senders()), pipe(set.pipe), Words.attributes(set.attribute()));
+      var change =
+          new ManagementStatement.Set(
+              senders(set.senders()), pipe(set.pipe), Words.attributes(set.attribute()));
+      return set.EXPLAIN() == null ? change : new ManagementStatement.DryRun(change);
     } else if (context instanceof SqlGrammar.ResetSendersContext reset) {
       return new ManagementStatement.Reset(
           senders(reset.senders()),
@@ -32,8 +35,18 @@ record ManagementBuilder(TimeContext moment) {
           senders(show.senders()), show.INT() == null ? 0 : id(show.INT()));
     } else if (context instanceof SqlGrammar.ShowSenderOutagesContext show) {
       return new ManagementStatement.ShowOutages(senders(show.senders()));
+    } else if (context instanceof SqlGrammar.InspectSendersContext inspect) {
+      return new ManagementStatement.Inspect(
+          senders(inspect.senders()),
+          text(inspect.subject, null).toUpperCase(Locale.ROOT),
+          inspect.path() == null ? Words.EVERYTHING : Words.pattern(inspect.path()));
+    } else if (context instanceof SqlGrammar.ShowSenderAnswerContext show) {
+      return new ManagementStatement.ShowAnswer(senders(show.senders()), id(show.INT()));
+    } else if (context instanceof SqlGrammar.ShowSenderSettingsContext show) {
+      return new ManagementStatement.ShowSettings(
+          show.senders() == null ? "" : senders(show.senders()));
     }
-    return new ManagementStatement.ShowSettings();
+    return new ManagementStatement.ShowReceived();
   }
 
   private ManagementStatement fetch(SqlGrammar.FetchSendersContext context) {

@@ -25,8 +25,21 @@ public sealed interface ManagementStatement extends Statement {
   /** STOP SENDER REQUEST id. */
   record Stop(long id) implements ManagementStatement {}
 
-  /** SHOW SENDER SETTINGS. */
-  record ShowSettings() implements ManagementStatement {}
+  /** EXPLAIN ALTER SENDERS ... SET ..., which changes nothing. */
+  record DryRun(Set change) implements ManagementStatement {}
+
+  /** INSPECT SENDERS senders subject [pattern]. The subject is in upper case and unchecked. */
+  record Inspect(String senders, String subject, List<String> pattern)
+      implements ManagementStatement {}
+
+  /** SHOW SENDER ANSWER id [senders]. */
+  record ShowAnswer(String senders, long id) implements ManagementStatement {}
+
+  /** SHOW SENDER SETTINGS [senders]; {@code senders} is empty for all stored settings. */
+  record ShowSettings(String senders) implements ManagementStatement {}
+
+  /** SHOW RECEIVED SETTINGS, which runs at a sender. */
+  record ShowReceived() implements ManagementStatement {}
 
   /** SHOW SENDER REQUESTS [senders], for which the ID is 0, or SHOW SENDER REQUEST id. */
   record ShowRequests(String senders, long id) implements ManagementStatement {}

@@ -293,6 +293,11 @@ final class PipeHeartbeats {
     }
 
     @Override
+    public List<Frame.Inspected> answers() {
+      return management.answers(spec.number());
+    }
+
+    @Override
     public void directed(UUID receiver, List<Directive> open) {
       if (open.stream().anyMatch(Directive.Request.class::isInstance)) {
         // The receiver may have been restored, which a feed learns only from a new session.

@@ -206,6 +206,9 @@ public sealed interface Frame {
   /** Precedes the first heartbeat of a connection, and the first one after a change. */
   record Status(SenderStatus status) implements FromSender, OfManagement {}
 
+  /** Has the encoded {@code AnswerTable} for an inspection. Since version 6. */
+  record Inspected(long requestId, ByteBuffer table) implements FromSender, OfManagement {}
+
   /**
    * The sender's problems, which stand for the following heartbeats of the connection. Since
    * version 6.

@@ -149,6 +149,7 @@ final class FrameBody {
             || type == DropsBody.REPEAT_DROP
             || type == HistoryBody.POINTS
             || type == HistoryBody.UPLOAD
+            || type == ManagementBody.DIRECTIVES
             || type == PropertyBody.PROPERTIES
         ? FrameLimits.BODY_BYTES_MAX
         : FrameLimits.OTHER_BODY_BYTES_MAX;
@@ -336,6 +337,7 @@ final class FrameBody {
       case ProcessBody.LIVENESS_CHECK -> new Frame.LivenessCheck();
       case ProcessBody.ALIVE -> new Frame.Alive();
       case ManagementBody.STATUS, ManagementBody.DIRECTIVES -> ManagementBody.read(type, in);
+      case ManagementBody.INSPECTED -> ManagementBody.readInspected(in);
       case ManagementBody.PROBLEMS -> ManagementBody.readProblems(in);
       case NOTICE -> readNotice(in);
       case PreambleBody.CURRENT_PIPES -> PreambleBody.readCurrentPipes(in);

@@ -1,10 +1,12 @@
 package io.sluice.common.sync.frame;
 
 import io.sluice.common.problem.Finding;
+import io.sluice.common.sync.manage.AnswerTable;
 import io.sluice.common.sync.manage.ManagementBytes;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,12 +15,15 @@ final class ManagementBody {
   static final int STATUS = 0x78;
   static final int DIRECTIVES = 0x79;
   static final int PROBLEMS = 0x7D;
+  static final int INSPECTED = 0x7E;
 
   private ManagementBody() {}
 
   static int type(Frame.OfManagement frame) {
     if (frame instanceof Frame.Problems) {
       return PROBLEMS;
+    } else if (frame instanceof Frame.Inspected) {
+      return INSPECTED;
     }
     return frame instanceof Frame.Status ? STATUS : DIRECTIVES;
   }
@@ -28,6 +33,12 @@ final class ManagementBody {
       ManagementBytes.write(out, report.status());
     } else if (frame instanceof Frame.Directives directives) {
       ManagementBytes.write(out, directives.open());
+    } else if (frame instanceof Frame.Inspected answer) {
+      byte[] table = new byte[answer.table().remaining()];
+      answer.table().duplicate().get(table);
+      out.writeLong(answer.requestId());
+      out.writeShort(table.length);
+      out.write(table);
     } else if (frame instanceof Frame.Problems problems) {
       out.writeLong(problems.clockMs());
       out.writeInt(problems.summarySeconds());
@@ -53,5 +64,15 @@ final class ManagementBody {
       findings.add(Finding.received(in.readUTF(), in.readUTF()));
     }
     return new Frame.Problems(clockMs, summarySeconds, findings);
+  }
+
+  static Frame readInspected(DataInput in) throws IOException {
+    long requestId = in.readLong();
+    byte[] table = new byte[in.readUnsignedShort()];
+    if (table.length > AnswerTable.BYTES_MAX) {
+      throw new IOException("an answer has more than " + AnswerTable.BYTES_MAX + " bytes");
+    }
+    in.readFully(table);
+    return new Frame.Inspected(requestId, ByteBuffer.wrap(table));
   }
 }

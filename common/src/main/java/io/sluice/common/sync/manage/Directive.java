@@ -1,13 +1,21 @@
 package io.sluice.common.sync.manage;
 
 import io.sluice.common.path.PatternList;
+import io.sluice.common.sync.ManagedKind;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.time.TimePrecision;
+import java.util.Optional;
 
-/** Something that a receiver wants of a sender's pipe. It is data, never a statement. */
+/**
+ * Something that a receiver wants of a sender's pipe. The sender checks it against its {@link
+ * OptIn}.
+ */
 public sealed interface Directive {
   /** The limit of a setting's value, and of a request's patterns as a list. */
   int VALUE_CHARS_MAX = 2_000;
+
+  /** The limit of the MQTT rules, the TTLs and the continuous queries, each. */
+  int DOCUMENT_CHARS_MAX = 20_000;
 
   /** Returns the statement's time in epoch milliseconds, raised where needed to make it ascend. */
   long id();
@@ -21,15 +29,34 @@ public sealed interface Directive {
   /** Returns this directive with another ID. */
   Directive withId(long other);
 
-  /** A value for the pipe's selection or for an attribute of its sink. */
+  /** Returns what the sender must allow in addition to its managed selection. */
+  Optional<ManagedKind> needs();
+
+  /** A value for the pipe's selection, an attribute of its sink, or a {@link ManagedKind}. */
   record Setting(long id, String user, String attribute, String value) implements Directive {
     public static final String SELECTION = "selection";
     public static final String HOST = "host";
     public static final String PORT = "port";
+    private static final int SUMMARY_CHARS = 60;
+
+    @Override
+    public Optional<ManagedKind> needs() {
+      return ManagedKind.ofSetting(attribute);
+    }
+
+    /** Returns the value for a status or a column: of a long document, its start and a checksum. */
+    public String summary() {
+      if (needs().isEmpty()
+          || (value.length() <= SUMMARY_CHARS
+              && value.chars().noneMatch(Character::isISOControl))) {
+        return value;
+      }
+      return "%s #%08x".formatted(SenderStatus.shown(value, SUMMARY_CHARS), value.hashCode());
+    }
 
     @Override
     public String text(TimePrecision precision) {
-      return text(attribute, value);
+      return text(attribute, summary());
     }
 
     @Override
@@ -51,7 +78,7 @@ public sealed interface Directive {
   /**
    * Work that the sender is to do once.
    *
-   * @param selection the points that FETCH asks for; all for the other kinds
+   * @param selection the points that FETCH or SERIES asks for; all for the other kinds
    */
   record Request(long id, String user, Kind kind, PipeSelection selection) implements Directive {
     @Override
@@ -60,7 +87,19 @@ public sealed interface Directive {
     }
 
     @Override
+    public Optional<ManagedKind> needs() {
+      return Optional.ofNullable(kind.inspected);
+    }
+
+    @Override
     public String text(TimePrecision precision) {
+      if (kind.isInspection()) {
+        return "INSPECT "
+            + kind
+            + (selection.equals(PipeSelection.ALL)
+                ? ""
+                : " " + PatternList.join(selection.patterns()));
+      }
       if (kind != Kind.FETCH) {
         return kind.name();
       }
@@ -74,14 +113,25 @@ public sealed interface Directive {
 
   /** The kinds of request. The codes are stored and sent. */
   enum Kind {
-    VERIFY(1),
-    REPAIR(2),
-    FETCH(3);
+    VERIFY(1, null),
+    REPAIR(2, null),
+    FETCH(3, null),
+    SERIES(4, ManagedKind.SERIES),
+    PIPE_DETAILS(5, ManagedKind.PIPE_DETAILS),
+    NODE_LOG(6, ManagedKind.LOG),
+    SYNC_LOG(7, ManagedKind.LOG);
 
     final int code;
+    private final ManagedKind inspected;
 
-    Kind(int code) {
+    Kind(int code, ManagedKind inspected) {
       this.code = code;
+      this.inspected = inspected;
+    }
+
+    /** Returns whether the sender answers with an {@link AnswerTable}. */
+    public boolean isInspection() {
+      return inspected != null;
     }
   }
 }

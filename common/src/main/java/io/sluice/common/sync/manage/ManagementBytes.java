@@ -26,7 +26,7 @@ import java.util.function.ToIntFunction;
  */
 public final class ManagementBytes {
   private static final int SETTING = 0;
-  private static final int ITEMS_MAX = 1_000;
+  static final int ITEMS_MAX = 1_000;
 
   private ManagementBytes() {}
 
@@ -115,7 +115,8 @@ public final class ManagementBytes {
     String user = SenderStatus.shown(in.readUTF(), Directive.VALUE_CHARS_MAX);
     int code = in.readUnsignedByte();
     if (code == SETTING) {
-      return new Directive.Setting(id, user, in.readUTF(), in.readUTF());
+      // A DataNode keeps the same value for each of thousands of senders.
+      return new Directive.Setting(id, user, in.readUTF(), in.readUTF().intern());
     }
     Directive.Kind kind = withCode(code, Directive.Kind.values(), each -> each.code);
     try {
@@ -151,7 +152,14 @@ public final class ManagementBytes {
         managedSelection, settings, readOutcomes(in), in.readLong(), in.readLong());
   }
 
-  private static <T> List<T> readList(DataInput in, Reader<T> item) throws IOException {
+  static void writeTexts(DataOutput out, List<String> texts) throws IOException {
+    out.writeInt(texts.size());
+    for (String text : texts) {
+      out.writeUTF(text);
+    }
+  }
+
+  static <T> List<T> readList(DataInput in, Reader<T> item) throws IOException {
     int count = in.readInt();
     if (count < 0 || count > ITEMS_MAX) {
       throw new IOException("a list has " + count + " items, but the limit is " + ITEMS_MAX);

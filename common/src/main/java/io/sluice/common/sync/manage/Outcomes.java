@@ -54,6 +54,14 @@ public record Outcomes(List<Outcome> all) {
     return new Outcomes(Stream.concat(ended, all.stream()).toList());
   }
 
+  /** Forgets that an attribute was applied, which makes its setting open again. */
+  public Outcomes undone(String attribute) {
+    return new Outcomes(
+        all.stream()
+            .filter(one -> !one.attribute().equals(attribute) || one.state() != Outcome.State.DONE)
+            .toList());
+  }
+
   /** Returns the outcome of exactly this directive. */
   public Optional<Outcome> of(Directive directive) {
     return latestOf(directive).filter(outcome -> outcome.id() == directive.id());

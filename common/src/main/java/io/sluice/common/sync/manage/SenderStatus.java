@@ -1,9 +1,12 @@
 package io.sluice.common.sync.manage;
 
+import io.sluice.common.sync.ManagedKind;
+import io.sluice.common.sync.SinkAttribute;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -21,6 +24,7 @@ public record SenderStatus(
     long certificateExpiresAtMs) {
   static final int SETTINGS_MAX = 20;
   static final int NAME_CHARS_MAX = 64;
+  private static final String KINDS = SinkAttribute.MANAGED_KINDS.key();
   private static final String OMITTED = "(omitted: memory limit)";
   private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}]");
 
@@ -43,6 +47,11 @@ public record SenderStatus(
     return !managedSelection.isEmpty();
   }
 
+  /** Returns the kinds that the sender allows. A sender before 0.5.0 allows none. */
+  public Set<ManagedKind> kinds() {
+    return ManagedKind.listedIn(isManaged() ? settings.getOrDefault(KINDS, "") : "");
+  }
+
   /** Returns this status with other outcomes. */
   public SenderStatus with(Outcomes other) {
     return new SenderStatus(
@@ -57,7 +66,9 @@ public record SenderStatus(
             .toList();
     return new SenderStatus(
         isManaged() ? OMITTED : "",
-        Map.of(),
+        settings.containsKey(KINDS)
+            ? Map.of(KINDS, shown(settings.get(KINDS), 2 * NAME_CHARS_MAX))
+            : Map.of(),
         new Outcomes(states),
         freeDiskBytes,
         certificateExpiresAtMs);

@@ -135,6 +135,7 @@ class FrameBytesTest {
         new Frame.Status(new SenderStatus("root.**", Map.of("port", "2"), outcomes, 7, 8)));
     frames.put(
         "problems", new Frame.Problems(5, 60, List.of(new Finding(ProblemCode.READ_ONLY, "x"))));
+    frames.put("inspected", new Frame.Inspected(5, ByteBuffer.wrap(new byte[] {1, 2})));
     frames.put("directives", new Frame.Directives(List.of(setting, request)));
     var uploaded =
         new StoredSeries(

@@ -18,6 +18,7 @@ public sealed interface Command
         FunctionCommand,
         JoinCommand,
         ManagementCommand,
+        AcceptSettings,
         RaiseFeatureLevel,
         PendingDropCommand,
         PipeCommand,

@@ -5,6 +5,7 @@ import io.sluice.common.continuous.ResultState;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.manage.ReceivedSetting;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ContinuousQuery;
 import io.sluice.confignode.core.metadata.MetadataRecord;
@@ -77,6 +78,14 @@ public sealed interface ContinuousQueryCommand extends Command {
   record DropContinuousQuery(String name) implements ContinuousQueryCommand {
     @Override
     public List<MetadataRecord> decide(ClusterImage image, long nowMs) throws StatusException {
+      for (ReceivedSetting received : image.management().received().values()) {
+        if (received.queries().contains(name)) {
+          throw new StatusException(
+              StatusCode.EXECUTE_ERROR,
+              "Cannot drop continuous query %s because the receiver of the sink %s manages it. Use ALTER SENDERS there, or remove continuous_queries from the sink's managed_kinds."
+                  .formatted(name, received.sink()));
+        }
+      }
       return List.of(new MetadataRecord.ContinuousQueryGone(existing(image, name).name()));
     }
   }

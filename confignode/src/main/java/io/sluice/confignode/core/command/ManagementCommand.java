@@ -22,6 +22,9 @@ import java.util.stream.Stream;
 public sealed interface ManagementCommand extends Command {
   int SETTINGS_MAX = 10_000;
 
+  /** The limit of all stored values together. */
+  int VALUE_CHARS_MAX = SETTINGS_MAX * Directive.VALUE_CHARS_MAX;
+
   /** Beyond this number, the oldest requests are forgotten. */
   int REQUESTS_MAX = 500;
 
@@ -46,6 +49,17 @@ public sealed interface ManagementCommand extends Command {
             StatusCode.PIPE_ERROR,
             "The limit of %d stored settings is reached. Use patterns, or remove settings with ALTER SENDERS ... RESET."
                 .formatted(SETTINGS_MAX));
+      }
+      long chars =
+          chars(settings(image, any -> true, any -> true).map(StoredDirective::directive))
+              - chars(
+                  settings(image, scope::includes, attributes::contains)
+                      .map(StoredDirective::directive));
+      if (chars + chars(directives.stream()) > VALUE_CHARS_MAX) {
+        throw new StatusException(
+            StatusCode.PIPE_ERROR,
+            "The stored settings would exceed %d characters. Use patterns, or remove settings with ALTER SENDERS ... RESET."
+                .formatted(VALUE_CHARS_MAX));
       }
       int newRequests = directives.size() - attributes.size();
       records.addAll(
@@ -109,6 +123,12 @@ public sealed interface ManagementCommand extends Command {
                   entry -> new MetadataRecord.SenderHistorySet(entry.getKey(), entry.getValue()))
               .toList();
     }
+  }
+
+  private static long chars(Stream<Directive> directives) {
+    return directives
+        .mapToLong(one -> one instanceof Directive.Setting setting ? setting.value().length() : 0)
+        .sum();
   }
 
   private static Stream<String> attributes(Stream<Directive> directives) {

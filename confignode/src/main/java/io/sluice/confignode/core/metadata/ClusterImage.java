@@ -2,6 +2,7 @@ package io.sluice.confignode.core.metadata;
 
 import io.sluice.common.collect.PersistentMap;
 import io.sluice.common.feature.FeatureLevels;
+import io.sluice.common.sync.manage.ReceivedSetting;
 import io.sluice.common.time.TimePrecision;
 import java.util.ArrayList;
 import java.util.List;
@@ -179,7 +180,11 @@ public record ClusterImage(
     Draft next = new Draft();
     next.pipes = changed;
     next.deliveredDrops = deliveredDrops.ofExisting(changed);
-    if (!next.deliveredDrops.equals(deliveredDrops)) {
+    management.received().values().stream()
+        .filter(one -> changed.optIn(one.sink()).filter(one::isAllowedBy).isEmpty())
+        .forEach(next::withdraw);
+    // The catalog has the managed selection of each received setting.
+    if (!next.deliveredDrops.equals(deliveredDrops) || !management.received().isEmpty()) {
       next.catalogVersion++;
     }
     return next.image();
@@ -202,6 +207,15 @@ public record ClusterImage(
   ClusterImage with(ManagementImage changed) {
     Draft next = new Draft();
     next.management = changed;
+    return next.image();
+  }
+
+  ClusterImage with(ReceivedSetting received) {
+    Draft next = new Draft();
+    next.management =
+        management.withReceived(
+            management.received().with(received.setting().attribute(), received));
+    next.catalogVersion++;
     return next.image();
   }
 
@@ -293,6 +307,13 @@ public record ClusterImage(
     private int featureLevel = ClusterImage.this.featureLevel;
     private long catalogVersion = ClusterImage.this.catalogVersion;
     private long revision = ClusterImage.this.revision;
+
+    /** A received setting exists only as long as the opt-in of its sink allows it. */
+    void withdraw(ReceivedSetting received) {
+      management =
+          management.withReceived(management.received().without(received.setting().attribute()));
+      received.queries().forEach(name -> continuousQueries = continuousQueries.without(name));
+    }
 
     ClusterImage image() {
       return new ClusterImage(

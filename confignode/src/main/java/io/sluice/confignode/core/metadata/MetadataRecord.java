@@ -3,6 +3,7 @@ package io.sluice.confignode.core.metadata;
 import io.sluice.common.continuous.QueryProgress;
 import io.sluice.common.rights.Grants;
 import io.sluice.common.sync.DeliveredDrop;
+import io.sluice.common.sync.manage.ReceivedSetting;
 import java.util.List;
 import java.util.Optional;
 
@@ -238,6 +239,14 @@ public sealed interface MetadataRecord {
     @Override
     public ClusterImage replayOn(ClusterImage image) {
       return image.with(image.management().with(sender, history));
+    }
+  }
+
+  /** This cluster has accepted a receiver's setting in place of the previous one of its kind. */
+  record SettingReceived(ReceivedSetting received) implements OfManagement {
+    @Override
+    public ClusterImage replayOn(ClusterImage image) {
+      return image.with(received);
     }
   }
 

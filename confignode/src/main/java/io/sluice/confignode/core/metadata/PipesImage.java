@@ -1,6 +1,8 @@
 package io.sluice.confignode.core.metadata;
 
 import io.sluice.common.collect.PersistentMap;
+import io.sluice.common.sync.PipeSelection;
+import io.sluice.common.sync.manage.OptIn;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +27,17 @@ public record PipesImage(
 
   public Optional<Pipe> pipe(String name) {
     return pipes.values().stream().filter(pipe -> pipe.name().equals(name)).findFirst();
+  }
+
+  /** Returns what the receiver of a sink may do here, if the sink exists and is managed. */
+  public Optional<OptIn> optIn(String sink) {
+    List<PipeSelection> sent =
+        pipes.values().stream()
+            .filter(pipe -> pipe.sink().equals(sink) && pipe.status() != Pipe.Status.DROP)
+            .map(pipe -> pipe.scope().selection())
+            .toList();
+    return Optional.ofNullable(sinks.get(sink))
+        .flatMap(found -> OptIn.of(found.options().link(), sent));
   }
 
   /** The statement under way on a pipe of this name. */

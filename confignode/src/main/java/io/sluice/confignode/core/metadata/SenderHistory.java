@@ -1,5 +1,7 @@
 package io.sluice.confignode.core.metadata;
 
+import io.sluice.common.sync.ManagedKind;
+import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.Outcomes;
 import io.sluice.common.sync.manage.SenderStatus;
 import java.util.ArrayList;
@@ -35,6 +37,13 @@ public record SenderHistory(Optional<SenderStatus> status, List<Outage> outages)
   /** Returns whether the sender has reported that it carries out directives. */
   public boolean isManaged() {
     return status.filter(SenderStatus::isManaged).isPresent();
+  }
+
+  /** Returns the kind that a directive needs and that the sender does not allow. */
+  public Optional<ManagedKind> lacks(Directive directive) {
+    return directive
+        .needs()
+        .filter(kind -> status.isEmpty() || !status.get().kinds().contains(kind));
   }
 
   /**

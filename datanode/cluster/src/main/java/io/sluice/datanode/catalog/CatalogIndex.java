@@ -8,10 +8,16 @@ import io.sluice.common.rpc.CatalogChange;
 import io.sluice.common.rpc.DataNodeLocation;
 import io.sluice.common.rpc.DatabaseInfo;
 import io.sluice.common.rpc.PartingRegion;
+import io.sluice.common.rpc.ReceivedSettingInfo;
 import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.rpc.UserInfo;
+import io.sluice.common.sync.ManagedKind;
+import io.sluice.common.sync.ManagedSelection;
+import io.sluice.common.sync.manage.ManagementBytes;
+import io.sluice.common.sync.manage.ReceivedSetting;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.ttl.DatabaseTtl;
+import io.sluice.common.ttl.TtlRules;
 import io.sluice.storage.region.SharedLogPlace;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,7 +26,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -44,7 +49,11 @@ public final class CatalogIndex {
   private final Set<UUID> revokedClusters = new HashSet<>();
   private final Set<String> revokedSubjects = new HashSet<>();
   private final Map<UUID, PartingRegion> pendingDrops = new HashMap<>();
-  private final NavigableMap<String, Long> ttlRules = new TreeMap<>();
+  private final TtlRules ttlRules;
+  private final Map<String, Received> received = new TreeMap<>();
+
+  /** A setting from a receiver, with the managed selection of its sink. */
+  public record Received(ReceivedSetting accepted, ManagedSelection selection) {}
 
   /**
    * @param regions in the order in which slots are assigned; empty when the catalog lacks one of
@@ -61,6 +70,7 @@ public final class CatalogIndex {
 
   public CatalogIndex(Catalog catalog) {
     this.catalog = catalog;
+    this.ttlRules = new TtlRules(catalog.getTtlRules(), catalog.getReceivedTtlRules());
     indexWholeLists();
     PersistentMap<Integer, RegionInfo> byId = PersistentMap.empty();
     PersistentMap<UUID, Place> byUuid = PersistentMap.empty();
@@ -97,6 +107,7 @@ public final class CatalogIndex {
     this.regions = byId;
     this.databases = with(byName, change.getDatabases());
     this.catalog = changed(before.catalog, change);
+    this.ttlRules = new TtlRules(catalog.getTtlRules(), catalog.getReceivedTtlRules());
     indexWholeLists();
     Collection<RegionInfo> moved = change.isSetDataNodes() ? byId.values() : change.getRegions();
     for (RegionInfo region : moved) {
@@ -126,6 +137,9 @@ public final class CatalogIndex {
         .setUsers(change.isSetUsers() ? change.getUsers() : before.getUsers())
         .setJoins(change.isSetJoins() ? change.getJoins() : before.getJoins())
         .setTtlRules(change.isSetTtlRules() ? change.getTtlRules() : before.getTtlRules())
+        .setReceived(change.isSetReceived() ? change.getReceived() : before.getReceived())
+        .setReceivedTtlRules(
+            change.isSetReceived() ? change.getReceivedTtlRules() : before.getReceivedTtlRules())
         .setRoles(change.isSetRoles() ? change.getRoles() : before.getRoles())
         .setRevoked(change.isSetRevoked() ? change.getRevoked() : before.getRevoked())
         .setQuotas(change.isSetQuotas() ? change.getQuotas() : before.getQuotas())
@@ -154,8 +168,13 @@ public final class CatalogIndex {
       revokedSubjects.addAll(catalog.getRevoked().values());
     }
 
-    if (catalog.isSetTtlRules()) {
-      ttlRules.putAll(catalog.getTtlRules());
+    if (catalog.isSetReceived()) {
+      for (ReceivedSettingInfo info : catalog.getReceived()) {
+        ReceivedSetting one = ManagementBytes.decode(info.getSetting(), ReceivedSetting::read);
+        received.put(
+            one.setting().attribute(),
+            new Received(one, ManagedSelection.parse(info.getManagedSelection())));
+      }
     }
     if (catalog.isSetUsers()) {
       catalog.getUsers().forEach(user -> users.put(user.getName(), user));
@@ -239,7 +258,18 @@ public final class CatalogIndex {
     Database found = databases.get(database);
     return found == null
         ? new DatabaseTtl(database, DatabaseTtl.FOREVER, Collections.emptyNavigableMap())
-        : new DatabaseTtl(database, found.info().getTtlMs(), ttlRules);
+        : ttlRules.of(database, found.info().getTtlMs());
+  }
+
+  /** Returns the TTLs without those that a receiver has set. */
+  DatabaseTtl ownTtl(String database) {
+    Database found = databases.get(database);
+    return found == null ? ttl(database) : ttlRules.ownOf(database, found.info().getTtlMs());
+  }
+
+  /** Returns the setting of a kind that a receiver has made. */
+  public Optional<Received> received(ManagedKind kind) {
+    return Optional.ofNullable(received.get(kind.key()));
   }
 
   /** The TTL of a region whose database was dropped and that pipes have yet to ship. */

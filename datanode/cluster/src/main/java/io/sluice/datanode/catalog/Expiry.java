@@ -16,11 +16,13 @@ import java.util.function.Supplier;
  */
 public record Expiry(Supplier<CatalogIndex> catalog, TrustedTime time) {
   /**
-   * The first timestamp that has not expired for every device of a database, by the trusted time;
-   * Long.MIN_VALUE if there is none.
+   * Returns the first timestamp of a database that a new pipe must send, by the trusted time, or
+   * Long.MIN_VALUE. A receiver's TTL never makes a pipe skip a point.
    */
   public long firstTime(String database) {
-    return firstTime(ttl(database).longestMs());
+    CatalogIndex index = catalog.get();
+    return Math.min(
+        firstTime(index.ttl(database).longestMs()), firstTime(index.ownTtl(database).longestMs()));
   }
 
   /** The same for a region; for a dropped database, by its last TTL. */

@@ -1,10 +1,13 @@
 package io.sluice.datanode.catalog;
 
+import io.sluice.common.sync.ManagedKind;
+import io.sluice.common.sync.manage.ReceivedSetting;
 import io.sluice.common.time.TrustedTime;
 import io.sluice.storage.region.compact.DeviceExpiry;
 import io.sluice.storage.region.compact.FileExpiry;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * Decides which points have certainly expired, so that their files may be deleted: only while a
@@ -12,16 +15,27 @@ import java.util.function.LongSupplier;
  * outdated TTL. Thread-safe.
  *
  * @param confirmedMsAgo milliseconds since the catalog was last confirmed
+ * @param isAllowed whether the pipes of this node allow a received TTL. They can be dropped or
+ *     narrowed before the catalog shows that.
  */
-public record SureExpiry(Expiry expiry, LongSupplier confirmedMsAgo) implements FileExpiry {
+public record SureExpiry(
+    Expiry expiry, LongSupplier confirmedMsAgo, Predicate<ReceivedSetting> isAllowed)
+    implements FileExpiry {
   /** The time of several heartbeats. */
   static final long UNCONFIRMED_MS_MAX = 20_000;
 
   @Override
   public Optional<DeviceExpiry> of(String database) {
     long nowMs = expiry.time().trustedMs();
-    return nowMs == TrustedTime.UNKNOWN || confirmedMsAgo.getAsLong() > UNCONFIRMED_MS_MAX
+    CatalogIndex index = expiry.catalog().get();
+    boolean outdated =
+        index.received(ManagedKind.TTL).filter(ttl -> !isAllowed.test(ttl.accepted())).isPresent();
+    return outdated
+            || nowMs == TrustedTime.UNKNOWN
+            || confirmedMsAgo.getAsLong() > UNCONFIRMED_MS_MAX
         ? Optional.empty()
-        : Optional.of(new DeviceExpiry(expiry.ttl(database), nowMs, expiry.precision()));
+        : Optional.of(
+            new DeviceExpiry(
+                index.ttl(database), index.ownTtl(database), nowMs, expiry.precision()));
   }
 }

@@ -36,6 +36,7 @@ import io.sluice.common.rpc.ProcessReport;
 import io.sluice.common.rpc.ProcessReportResp;
 import io.sluice.common.rpc.Receipt;
 import io.sluice.common.rpc.ReceiptResp;
+import io.sluice.common.rpc.ReceivedQuery;
 import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.rpc.RegisterConfigNodeReq;
 import io.sluice.common.rpc.RegisterConfigNodeResp;
@@ -56,6 +57,7 @@ import io.sluice.common.rpc.VariablesResp;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.sync.BoxName;
 import io.sluice.common.time.TimePrecision;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -587,6 +589,26 @@ public class FakeConfigNode implements ConfigNodeService.Iface {
 
   @Override
   public Status manageNotifications(NotificationCall call) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public DirectivesResp getSettingsOfSenders(String senders) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public SenderEventsResp getSenderStatuses(String senders, String pipe) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public SenderEventsResp getSenderAnswers(String senders, long id) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Status acceptSettings(List<ByteBuffer> settings, List<ReceivedQuery> queries) {
     throw new UnsupportedOperationException();
   }
 }

@@ -8,8 +8,10 @@ import io.sluice.common.rpc.ContinuousQueriesResp;
 import io.sluice.common.rpc.ContinuousQueryInfo;
 import io.sluice.common.rpc.PipeView;
 import io.sluice.common.rpc.PipesResp;
+import io.sluice.common.rpc.ReceivedQuery;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.ManagedSelection;
 import io.sluice.common.thread.Backoff;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.TimeBase;
@@ -26,7 +28,10 @@ import io.sluice.datanode.statement.UserView;
 import io.sluice.datanode.statement.UserViews;
 import io.sluice.sql.statement.ContinuousQueryStatement;
 import io.sluice.storage.region.DeletionEffect;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -96,26 +101,78 @@ public final class ContinuousQueryStatements implements ContinuousQueries {
   private String create(
       ContinuousQueryStatement.Create create, StatementContext context, UserView view)
       throws StatusException {
+    String notes = check(new NewQuery(create, view, definitions, context));
+    RemoteFailure.check(
+        configNode.call(
+            node -> node.createContinuousQuery(info(create, context), create.boundaryMs())));
+    return notes;
+  }
+
+  /**
+   * Checks the queries of a receiver together, and returns them for the ConfigNode.
+   *
+   * @param former the names of the receiver's present queries
+   */
+  public List<ReceivedQuery> prepare(
+      List<ContinuousQueryStatement.Create> wanted,
+      List<String> former,
+      ManagedSelection allowed,
+      StatementContext context)
+      throws StatusException {
+    Map<String, String> existing =
+        list().stream()
+            .collect(
+                Collectors.toMap(ContinuousQueryInfo::getName, ContinuousQueryInfo::getStatement));
+    QueryDefinitions planned = definitions.after(former, wanted);
+    List<ReceivedQuery> prepared = new ArrayList<>();
+    for (ContinuousQueryStatement.Create create : wanted) {
+      String replaced = existing.get(create.name());
+      try {
+        if (replaced != null) {
+          requireWithin(replaced, allowed);
+        }
+        check(new NewQuery(create, views.everything(), planned, context));
+      } catch (StatusException e) {
+        throw new StatusException(e.code(), "Query " + create.name() + ": " + e.getMessage(), e);
+      }
+      prepared.add(
+          new ReceivedQuery(info(create, context), create.boundaryMs()).setReplaces(replaced));
+    }
+    return prepared;
+  }
+
+  private void requireWithin(String statement, ManagedSelection allowed) throws StatusException {
+    if (!Footprint.bounds(QueryDefinitions.parse(statement, "UTC", regions.precision(), 0).query())
+        .stream()
+        .allMatch(allowed::includes)) {
+      throw new StatusException(
+          StatusCode.CONTINUOUS_QUERY_EXISTS,
+          "The sender has a query of this name outside its managed_selection. Choose another name.");
+    }
+  }
+
+  private String check(NewQuery query) throws StatusException {
+    ContinuousQueryStatement.Create create = query.create();
     if (create.everyMs() < everyMsMin) {
       throw new StatusException(
           StatusCode.INTERNAL_ERROR,
           "CQ: Every interval [%d] should not be lower than the `continuous_query_minimum_every_interval` [%d] configured."
               .formatted(create.everyMs(), everyMsMin));
     }
-    String notes = new NewQuery(create, view, definitions, context).check();
-    var info =
-        new ContinuousQueryInfo(
-            create.name(),
-            create.text(),
-            context.zone().getId(),
-            context.user(),
-            create.everyMs(),
-            create.startOffsetMs(),
-            create.endOffsetMs(),
-            create.discards());
-    RemoteFailure.check(
-        configNode.call(node -> node.createContinuousQuery(info, create.boundaryMs())));
-    return notes;
+    return query.check();
+  }
+
+  private static ContinuousQueryInfo info(
+      ContinuousQueryStatement.Create create, StatementContext context) {
+    return new ContinuousQueryInfo(
+        create.name(),
+        create.text(),
+        context.zone().getId(),
+        context.user(),
+        create.everyMs(),
+        create.startOffsetMs(),
+        create.endOffsetMs(),
+        create.discards());
   }
 
   private String recompute(ContinuousQueryStatement.Recompute request, StatementContext context)

@@ -15,6 +15,7 @@ import io.sluice.sql.refusal.SqlException;
 import io.sluice.sql.statement.ContinuousQueryStatement;
 import java.time.ZoneId;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -26,11 +27,21 @@ public final class QueryDefinitions {
 
   private final ConfigNodeClient configNode;
   private final ClusterRegions regions;
+
+  /** The graph that a change would produce, or null for the real one. */
+  private final QueryGraph planned;
+
   private volatile Known known = new Known(0, Map.of(), new QueryGraph(Map.of()));
 
   private record Known(long version, Map<String, Footprint> byStatement, QueryGraph graph) {}
 
   public QueryDefinitions(ConfigNodeClient configNode, ClusterRegions regions) {
+    this(configNode, regions, null);
+  }
+
+  private QueryDefinitions(
+      ConfigNodeClient configNode, ClusterRegions regions, QueryGraph planned) {
+    this.planned = planned;
     this.configNode = configNode;
     this.regions = regions;
   }
@@ -49,8 +60,21 @@ public final class QueryDefinitions {
     }
   }
 
+  /** Returns the definitions as they would be after a change, in order to check new queries. */
+  QueryDefinitions after(List<String> dropped, List<ContinuousQueryStatement.Create> created)
+      throws StatusException {
+    QueryGraph graph = current().without(dropped);
+    for (ContinuousQueryStatement.Create query : created) {
+      graph = graph.with(query.name(), Footprint.of(query.query()));
+    }
+    return new QueryDefinitions(configNode, regions, graph);
+  }
+
   /** Returns the graph of the current definitions. */
   QueryGraph current() throws StatusException {
+    if (planned != null) {
+      return planned;
+    }
     Known before = known;
     return update(before, configNode.read(node -> node.getContinuousQueries(before.version())))
         .graph();

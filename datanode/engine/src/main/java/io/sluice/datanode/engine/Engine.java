@@ -4,9 +4,13 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.access.Credentials;
+import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.continuous.ContinuousQueryStatements;
 import io.sluice.datanode.continuous.QueryDefinitions;
 import io.sluice.datanode.continuous.StartedRuns;
+import io.sluice.datanode.management.DirectiveExecutor;
+import io.sluice.datanode.management.Inspections;
+import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.query.user.CatalogFunctions;
 import io.sluice.datanode.query.user.JarFolder;
 import io.sluice.datanode.query.user.WindowRows;
@@ -24,6 +28,7 @@ import io.sluice.datanode.write.DefaultStorage;
 import io.sluice.datanode.write.PointWriter;
 import io.sluice.datanode.write.SeriesTypes;
 import io.sluice.storage.read.QueryMemory;
+import java.nio.file.Path;
 
 /** Creates the long-lived objects that execute statements and writes on one DataNode. */
 public final class Engine {
@@ -34,6 +39,8 @@ public final class Engine {
   private final UserViews views;
   private final QueryDefinitions queryDefinitions;
   private final PointWriter writer;
+  private final ConfigNodeClient configNode;
+  private final ContinuousQueryStatements continuous;
   private final StatementExecutor statements;
 
   /** Creates an engine on top of the node's services. It starts no threads. */
@@ -61,7 +68,8 @@ public final class Engine {
             new UserViews.Shared(
                 writer, types, known, definitions, templates, functions, options.columnOrder()));
     this.queryDefinitions = new QueryDefinitions(ports.configNode(), regions);
-    var continuous =
+    this.configNode = ports.configNode();
+    this.continuous =
         new ContinuousQueryStatements(
             ports.configNode(), regions, views, queryDefinitions, options.continuousEveryMsMin());
     this.statements = new StatementExecutor(ports, options, views, functions, continuous, clock);
@@ -105,5 +113,16 @@ public final class Engine {
   /** Creates the runner of continuous queries, which the caller must close. */
   public StartedRuns continuousRuns(QueryMemory memory, MonotonicClock clock) {
     return new StartedRuns(regions, views, queryDefinitions, running, limit, memory, clock);
+  }
+
+  /** Creates the executor of the directives that this cluster's receivers send. */
+  public DirectiveExecutor directives(CatalogCache catalog, Path logs) {
+    return new DirectiveExecutor(
+        statements.directed(),
+        statements.settingParser(),
+        continuous,
+        new Inspections(statements, regions, logs),
+        configNode,
+        catalog);
   }
 }

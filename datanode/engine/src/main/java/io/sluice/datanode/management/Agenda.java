@@ -1,5 +1,8 @@
 package io.sluice.datanode.management;
 
+import io.sluice.common.sync.ManagedKind;
+import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.sync.manage.AnswerTable;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.Outcome;
 import io.sluice.common.sync.manage.Outcomes;
@@ -20,6 +23,7 @@ final class Agenda {
   static final int REQUEST_ATTEMPTS_MAX = 5;
 
   private final Map<Directive, Retry> retries = new HashMap<>();
+  private final Map<Directive, Frame.Inspected> answers = new HashMap<>();
   private UUID receiver;
   private List<Directive> directives;
   private Outcomes outcomes;
@@ -41,18 +45,25 @@ final class Agenda {
     receiver = from;
     directives = List.copyOf(open);
     retries.keySet().retainAll(directives);
+    answers.keySet().retainAll(directives);
   }
 
   /**
-   * Returns the next setting, or the parts of an address together. The address comes last, because
-   * a move interrupts the connections.
+   * Returns the next setting, with those that succeed or fail together with it. The address comes
+   * last, because a move interrupts the connections.
    */
   List<Directive.Setting> nextSettings(long nowMs) {
     List<Directive.Setting> open = open(Directive.Setting.class).toList();
     Optional<Directive.Setting> single =
         open.stream().filter(setting -> !setting.isAddress() && isDue(setting, nowMs)).findFirst();
     if (single.isPresent()) {
-      return List.of(single.get());
+      List<Directive.Setting> statement =
+          open.stream()
+              .filter(setting -> setting.id() == single.get().id() && !setting.isAddress())
+              .toList();
+      return statement.stream().anyMatch(setting -> setting.needs().isPresent())
+          ? statement
+          : List.of(single.get());
     }
     List<Directive.Setting> address = open.stream().filter(Directive.Setting::isAddress).toList();
     return address.stream().anyMatch(part -> isDue(part, nowMs)) ? address : List.of();
@@ -72,6 +83,24 @@ final class Agenda {
 
   void record(Outcome outcome) {
     outcomes = outcomes.with(outcome);
+  }
+
+  /** Keeps an answer until the receiver no longer lists its request. */
+  void answer(Directive request, AnswerTable table) {
+    if (wants(request)) {
+      answers.put(request, new Frame.Inspected(request.id(), table.encode()));
+    }
+  }
+
+  List<Frame.Inspected> answers() {
+    return List.copyOf(answers.values());
+  }
+
+  /**
+   * Records that no value of a kind is in force, so that the receiver's latest one is open again.
+   */
+  void notInForce(ManagedKind kind) {
+    outcomes = outcomes.undone(kind.key());
   }
 
   /**

@@ -3,15 +3,17 @@ package io.sluice.datanode.management;
 import io.sluice.common.rpc.PipeInfo;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.ManagedKind;
 import io.sluice.common.sync.ManagedSelection;
+import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.manage.Directive;
+import io.sluice.common.sync.manage.OptIn;
 import io.sluice.common.sync.manage.Outcome;
 import io.sluice.common.sync.manage.Outcomes;
 import io.sluice.common.sync.manage.SenderStatus;
 import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.pipe.PipeService;
-import io.sluice.datanode.statement.pipe.DirectedPipes;
 import io.sluice.datanode.statement.pipe.ManagedSettings;
 import io.sluice.datanode.task.BackgroundTasks;
 import io.sluice.datanode.task.TaskProgress;
@@ -20,8 +22,10 @@ import io.sluice.sync.sender.net.LinkLostException;
 import io.sluice.sync.sender.port.PipeManagement;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -47,6 +51,7 @@ public final class ManagementAgent implements PipeManagement, AutoCloseable {
   private final MonotonicClock clock;
   private final ReportedDisk disk;
   private final Map<Long, Agenda> agendas;
+  private final Map<Long, OptIn> optIns = new HashMap<>();
   private final Lane lane = Lane.serial("management");
   private final Lane requests = Lane.serial("management-requests");
 
@@ -57,6 +62,7 @@ public final class ManagementAgent implements PipeManagement, AutoCloseable {
   private volatile boolean withdrawn;
 
   private volatile Map<Long, SenderStatus> statuses = Map.of();
+  private volatile Map<Long, List<Frame.Inspected>> answers = Map.of();
   private String storedText;
 
   /** Null unless a request is running. */
@@ -70,7 +76,7 @@ public final class ManagementAgent implements PipeManagement, AutoCloseable {
    */
   public record Ports(
       PipeService pipes,
-      DirectedPipes directed,
+      DirectiveExecutor directed,
       BackgroundTasks tasks,
       BooleanSupplier responsible,
       LongSupplier freeDiskBytes,
@@ -97,6 +103,11 @@ public final class ManagementAgent implements PipeManagement, AutoCloseable {
   }
 
   @Override
+  public List<Frame.Inspected> answers(long pipeNumber) {
+    return answers.getOrDefault(pipeNumber, List.of());
+  }
+
+  @Override
   public void direct(long pipeNumber, UUID receiver, List<Directive> open) {
     inbox.put(pipeNumber, new Received(receiver, open));
   }
@@ -116,9 +127,11 @@ public final class ManagementAgent implements PipeManagement, AutoCloseable {
       if (agenda != null && allowed.isEmpty()) {
         agenda.replace(agenda.receiver(), List.of());
       } else if (agenda != null) {
-        if (status(pipe.getNumber())
-            .filter(last -> !last.managedSelection().equals(allowed.get().toString()))
-            .isPresent()) {
+        ManagedKind.SETTINGS.stream()
+            .filter(kind -> ports.directed().received(pipe, kind).isEmpty())
+            .forEach(agenda::notInForce);
+        OptIn optIn = ManagedSettings.optIn(pipe.getSink().getName(), pipes).orElse(null);
+        if (!Objects.equals(optIn, optIns.put(pipe.getNumber(), optIn))) {
           agenda.retryNow();
         }
         work(pipe, agenda);
@@ -161,11 +174,11 @@ public final class ManagementAgent implements PipeManagement, AutoCloseable {
 
   /** Runs on the lane of the requests. */
   private void run(PipeInfo pipe, Agenda agenda, Directive.Request request) {
-    AtomicReference<Outcome> result = new AtomicReference<>();
+    AtomicReference<DirectiveExecutor.Result> result = new AtomicReference<>();
     Runnable ending;
     try {
       String text =
-          request.text(ports.directed().precision())
+          request.text(ports.directed().pipes().precision())
               + " for the receiver of pipe "
               + pipe.getName();
       BackgroundTasks.Work work =
@@ -175,8 +188,12 @@ public final class ManagementAgent implements PipeManagement, AutoCloseable {
             return new TaskResult(List.of(), List.of());
           };
       ports.tasks().await(ports.tasks().start(text + request.id(), "root", text, work));
-      log(pipe, request, result.get().message());
-      ending = () -> agenda.record(result.get());
+      log(pipe, request, result.get().outcome().message());
+      ending =
+          () -> {
+            result.get().answer().ifPresent(table -> agenda.answer(request, table));
+            agenda.record(result.get().outcome());
+          };
     } catch (StatusException e) {
       log(pipe, request, "failed: " + e.getMessage());
       ending = () -> agenda.failed(request, e.getMessage(), isLinkLost(e), clock.nowMs());
@@ -208,7 +225,7 @@ public final class ManagementAgent implements PipeManagement, AutoCloseable {
     LOG.info(
         "pipe {}: {} by the receiver's user {} (ID {}): {}",
         pipe.getName(),
-        directive.text(ports.directed().precision()).replaceAll("\\p{Cc}", " "),
+        directive.text(ports.directed().pipes().precision()).replaceAll("\\p{Cc}", " "),
         directive.user(),
         directive.id(),
         result);
@@ -221,20 +238,34 @@ public final class ManagementAgent implements PipeManagement, AutoCloseable {
     if (!pipes.isEmpty()) {
       // An empty list may only mean that the pipe table has not arrived yet.
       agendas.keySet().retainAll(pipes.stream().map(PipeInfo::getNumber).toList());
+      optIns.keySet().retainAll(agendas.keySet());
     }
     String text = AgendasFile.text(agendas);
     if (!text.equals(storedText)) {
       file.write(text);
       storedText = text;
     }
+    // A heartbeat that reports an inspection as done must also have its answer.
+    answers =
+        agendas.entrySet().stream()
+            .collect(Collectors.toMap(Map.Entry::getKey, one -> one.getValue().answers()));
     statuses = pipes.stream().collect(Collectors.toMap(PipeInfo::getNumber, this::statusOf));
   }
 
   private SenderStatus statusOf(PipeInfo pipe) {
     Agenda agenda = agendas.get(pipe.getNumber());
+    Map<String, String> settings = ManagedSettings.of(pipe);
+    for (ManagedKind kind : ManagedKind.SETTINGS) {
+      ports
+          .directed()
+          .received(pipe, kind)
+          .map(one -> one.setting().summary())
+          .filter(value -> !value.isEmpty())
+          .ifPresent(value -> settings.put(kind.key(), value));
+    }
     return new SenderStatus(
         ManagedSettings.allowed(pipe).map(ManagedSelection::toString).orElse(""),
-        ManagedSettings.of(pipe),
+        settings,
         agenda == null ? Outcomes.NONE : agenda.outcomes(),
         disk.freeBytes(clock.nowMs()),
         ports.certificateExpiry().get().map(Instant::toEpochMilli).orElse(0L));

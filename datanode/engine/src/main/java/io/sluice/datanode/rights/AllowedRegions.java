@@ -35,11 +35,12 @@ public record AllowedRegions(ClusterRegions regions, Rights rights, Permission p
             databases,
             all.getRegions())
         .setTimestampPrecision(all.getTimestampPrecision())
-        .setTtlRules(visibleTtlRules(all));
+        .setTtlRules(visible(all.getTtlRules()))
+        .setReceivedTtlRules(visible(all.getReceivedTtlRules()));
   }
 
-  private Map<String, Long> visibleTtlRules(Catalog all) {
-    Map<String, Long> rules = new HashMap<>(all.isSetTtlRules() ? all.getTtlRules() : Map.of());
+  private Map<String, Long> visible(Map<String, Long> ttlRules) {
+    Map<String, Long> rules = new HashMap<>(ttlRules == null ? Map.of() : ttlRules);
     rules.keySet().removeIf(path -> !reach(path));
     return rules;
   }

@@ -3,6 +3,7 @@ package io.sluice.datanode.rights;
 import io.sluice.common.config.ConfigurationChange;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.rights.Privilege;
+import io.sluice.common.sync.ManagedKind;
 import io.sluice.datanode.query.Paths;
 import io.sluice.datanode.query.into.IntoQueries;
 import io.sluice.sql.statement.ClusterStatement;
@@ -32,6 +33,7 @@ import io.sluice.sql.statement.TemplateStatement;
 import io.sluice.sql.statement.TtlStatement;
 import io.sluice.sql.statement.UserStatement;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -133,7 +135,12 @@ public final class StatementNeeds {
           Map.entry(ProblemStatement.VerifyWebhook.class, Need.of(Privilege.MAINTAIN)),
           Map.entry(ProblemStatement.CreateSilence.class, Need.of(Privilege.MAINTAIN)),
           Map.entry(ProblemStatement.DropSilence.class, Need.of(Privilege.MAINTAIN)),
-          Map.entry(ManagementStatement.Set.class, Need.of(Privilege.CREATE_PIPE)),
+          Map.entry(ManagementStatement.DryRun.class, Need.of(Privilege.SHOW_PIPES)),
+          Map.entry(ManagementStatement.ShowReceived.class, Need.of(Privilege.SHOW_PIPES)),
+          Map.entry(ManagementStatement.Inspect.class, Need.of(Privilege.MAINTAIN)),
+          Map.entry(
+              ManagementStatement.ShowAnswer.class,
+              Need.of(Privilege.MAINTAIN).and(Need.of(Operation.READ_POINTS))),
           Map.entry(ManagementStatement.Reset.class, Need.of(Privilege.CREATE_PIPE)),
           Map.entry(ManagementStatement.Compare.class, Need.of(Privilege.MAINTAIN)),
           Map.entry(ManagementStatement.Fetch.class, Need.of(Privilege.MAINTAIN)),
@@ -183,6 +190,13 @@ public final class StatementNeeds {
           Stream.concat(set.values().keySet().stream(), set.resets().stream())
               .anyMatch(ConfigurationChange::controlsAccess);
       return access ? Need.ROOT : Need.of(Privilege.MAINTAIN);
+    } else if (statement instanceof ManagementStatement.Set set) {
+      Need pipes = Need.of(Privilege.CREATE_PIPE);
+      return set.attributes().stream()
+              .anyMatch(
+                  one -> ManagedKind.ofSetting(one.name().toLowerCase(Locale.ROOT)).isPresent())
+          ? pipes.and(Need.of(Privilege.MAINTAIN))
+          : pipes;
     } else if (statement instanceof Insert insert) {
       return Need.writing(() -> series(insert.device(), insert.measurements()));
     } else if (statement instanceof Select select) {

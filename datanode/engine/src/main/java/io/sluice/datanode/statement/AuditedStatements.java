@@ -61,6 +61,7 @@ final class AuditedStatements {
           ManagementStatement.Reset.class,
           ManagementStatement.Compare.class,
           ManagementStatement.Fetch.class,
+          ManagementStatement.Inspect.class,
           PipeSinkStatement.Drop.class,
           PipeSinkStatement.DropIfPresent.class,
           PipeStatement.Alter.class,

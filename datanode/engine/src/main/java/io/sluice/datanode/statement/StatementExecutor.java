@@ -24,6 +24,8 @@ import io.sluice.datanode.statement.cluster.ConfigurationStatements;
 import io.sluice.datanode.statement.cluster.ServerVersion;
 import io.sluice.datanode.statement.load.FileLoads;
 import io.sluice.datanode.statement.management.ManagementStatements;
+import io.sluice.datanode.statement.management.MqttRuleCheck;
+import io.sluice.datanode.statement.management.SettingParser;
 import io.sluice.datanode.statement.pipe.DirectedPipes;
 import io.sluice.datanode.statement.pipe.PipeFetch;
 import io.sluice.datanode.statement.pipe.PipeRegions;
@@ -122,6 +124,7 @@ public final class StatementExecutor {
    * @param clusterTasks for SHOW TASKS
    * @param running for SHOW QUERIES
    * @param usage for SHOW USAGE
+   * @param mqttRules for ALTER SENDERS
    */
   public record Ports(
       ClusterRegions regions,
@@ -135,7 +138,8 @@ public final class StatementExecutor {
       BackgroundTasks tasks,
       TaskTable clusterTasks,
       RunningQueries running,
-      DailyUsage usage) {}
+      DailyUsage usage,
+      MqttRuleCheck mqttRules) {}
 
   /**
    * @param storage default encodings and compression of series
@@ -229,7 +233,12 @@ public final class StatementExecutor {
             ports.regions()::features,
             pipeSinks,
             clock);
-    this.management = new ManagementStatements(ports.configNode(), ports.regions(), clock);
+    this.management =
+        new ManagementStatements(
+            ports.configNode(),
+            regions,
+            new SettingParser(ports.mqttRules(), regions::precision, clock),
+            clock);
     var verification = new PipeVerification(sent, ports.verifier());
     this.directed = new DirectedPipes(sent, pipes, pipeSinks, verification, ports.sinkProbe());
     TaskOwners owners = new TaskOwners(new CatalogRights(ports.regions()::catalog));
@@ -424,6 +433,11 @@ public final class StatementExecutor {
   /** Returns the executor of the directives that this cluster's receivers send. */
   public DirectedPipes directed() {
     return directed;
+  }
+
+  /** Returns the parser of the settings in ALTER SENDERS. */
+  public SettingParser settingParser() {
+    return management.parser();
   }
 
   /** Returns the executor of the statements about join tokens. */

@@ -2,6 +2,7 @@ package io.sluice.datanode.management;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.sync.ManagedKind;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.Outcome;
@@ -110,5 +111,16 @@ class AgendaTest {
 
     Files.writeString(file.file(), Files.readString(file.file()).replace("\n3 ", "\n4 "));
     assertThat(file.read()).isEmpty();
+  }
+
+  @Test
+  void aStatementWithADocumentIsAppliedAsAWholeAndAgainAfterItsRemoval() {
+    Directive.Setting ttl = setting(LINGER.id(), "ttl", "root.** 1d");
+    agenda.replace(CLOUD, List.of(LINGER, ttl));
+    assertThat(agenda.nextSettings(0)).containsExactly(LINGER, ttl);
+    agenda.record(Outcome.of(LINGER, Outcome.State.DONE, ""));
+    agenda.record(Outcome.of(ttl, Outcome.State.DONE, ""));
+    agenda.notInForce(ManagedKind.TTL);
+    assertThat(agenda.nextSettings(0)).containsExactly(ttl);
   }
 }

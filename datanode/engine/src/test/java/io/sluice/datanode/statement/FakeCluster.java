@@ -122,7 +122,8 @@ public final class FakeCluster extends FakeDatabases {
             tasks,
             tasks,
             running,
-            new DailyUsage(() -> 0, () -> 0, () -> 0)),
+            new DailyUsage(() -> 0, () -> 0, () -> 0),
+            rules -> List.of()),
         options,
         clock());
   }

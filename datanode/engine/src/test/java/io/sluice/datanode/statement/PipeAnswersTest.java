@@ -32,10 +32,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Pipes and their sinks: columns, texts and codes. */
 class PipeAnswersTest extends ExecutedStatements {
   private static final String SINK =
-      " Valid attributes: host, ip, port, user, password, ssl, trust_store_path,"
+      " Valid attributes: host, ip, port, user, password, keep_password, ssl, trust_store_path,"
           + " compression, rate_limit_bytes_per_second, heartbeat_interval_seconds, linger_ms,"
-          + " keep_password, backlog_order, priority, priority_linger_ms, byte_budget, rate_schedule, time_zone, proxy,"
-          + " proxy_user, proxy_password, managed_selection.";
+          + " backlog_order, priority, priority_linger_ms, byte_budget, rate_schedule, time_zone, proxy,"
+          + " proxy_user, proxy_password, managed_selection, managed_kinds.";
 
   @Test
   void tlsIsRejectedBeforeAConfigNodeOf010CanDropIt() throws StatusException {

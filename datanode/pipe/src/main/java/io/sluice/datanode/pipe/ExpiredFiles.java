@@ -28,7 +28,10 @@ public record ExpiredFiles(LocalRegions regions, FileExpiry expiry)
       return 0; // The TTL under this name belongs to another database.
     }
     long beforeMs =
-        expiry.of(region.database()).map(one -> one.firstTime(image)).orElse(Long.MIN_VALUE);
+        expiry
+            .of(region.database())
+            .map(one -> one.firstUndroppableTime(image))
+            .orElse(Long.MIN_VALUE);
     List<SealedFile> files = new FileLayout(image, image).planned().files();
     return scope.removable(files, image, region.durableIndex(), beforeMs).stream()
         .mapToLong(SealedFile::lengthBytes)

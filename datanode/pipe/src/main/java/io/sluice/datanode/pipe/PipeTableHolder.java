@@ -266,8 +266,8 @@ public final class PipeTableHolder implements PipeControl {
     return confirmed && clock.nowMs() - confirmedAtMs < COMPLETE_MS_MAX;
   }
 
-  /** Returns the running and stopped pipes. */
-  synchronized List<PipeInfo> pipes() {
+  /** Returns the running and stopped pipes. Takes no lock. */
+  List<PipeInfo> pipes() {
     return known.pipes().values().stream()
         .filter(pipe -> pipe.state() != KnownPipe.State.DROPPED)
         .map(KnownPipe::what)

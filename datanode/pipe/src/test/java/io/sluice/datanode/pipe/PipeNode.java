@@ -161,7 +161,7 @@ public final class PipeNode extends LoopbackNode {
                 expiry,
                 MonotonicClock.SYSTEM));
     host.mergeAsAllowedBy(pipes.floors());
-    SureExpiry sureExpiry = new SureExpiry(expiry, () -> 0);
+    SureExpiry sureExpiry = new SureExpiry(expiry, () -> 0, ttl -> true);
     host.expireBy(sureExpiry);
     pipes.backlog().dropExpiredFirst(new ExpiredFiles(host, sureExpiry));
     serve(pipes.control());

@@ -173,7 +173,7 @@ final class MessageWriter {
       return new Parsed(
           message, Rule.Retained.DEFAULT, effect == null ? null : effect.payload(), effect);
     }
-    Rule rule = context.rules().get().match(message.topic);
+    Rule rule = context.rules().get().match(message.topic, message.payload);
     boolean ignored =
         rule.ignored() || context.retained().skips(message, rule.retained(), fromBroker);
     return new Parsed(message, rule.retained(), ignored ? null : read(message, rule, lease), null);

@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 final class CommandWords {
   static final String LISTEN = "listen";
   private static final String JOIN_USAGE =
-      "usage: sluice join HOST:PORT TOKEN [--name NAME] [--select PATTERNS] [--manage PATTERNS] [--proxy [USER:PASSWORD@]HOST:PORT]";
+      "usage: sluice join HOST:PORT TOKEN [--name NAME] [--select PATTERNS] [--manage PATTERNS [--allow KINDS]] [--proxy [USER:PASSWORD@]HOST:PORT]";
   private static final String PROXY_USAGE =
       "--proxy must name an HTTP proxy as HOST:PORT or USER:PASSWORD@HOST:PORT. Write % in a password as %25.";
   private static final Pattern QUOTED = Pattern.compile("'([^']*)'|\"([^\"]*)\"");
@@ -73,7 +73,8 @@ final class CommandWords {
   static Map<String, String> join(
       List<String> words, String clusterName, Optional<String> sensorPassword)
       throws RejectedException {
-    var given = new CommandWords(words, List.of("--name", "--select", "--manage", "--proxy"));
+    var given =
+        new CommandWords(words, List.of("--name", "--select", "--manage", "--allow", "--proxy"));
     if (given.operands.size() != 2) {
       throw new RejectedException(JOIN_USAGE);
     }
@@ -104,6 +105,7 @@ final class CommandWords {
       throw new RejectedException(problem.get());
     }
     Map<String, String> request = new HashMap<>(given.proxy());
+    request.putAll(given.kinds());
     request.put(JoinRequest.CLOUD, cloud.toString());
     request.put(JoinRequest.TOKEN, given.operands.get(1));
     request.put(JoinRequest.NAME, name);
@@ -124,6 +126,23 @@ final class CommandWords {
         .map(word -> QUOTED.matcher(word.group()).replaceAll("$1$2"))
         .dropWhile(word -> word.matches("sudo|(\\./)?sluice|join"))
         .toList();
+  }
+
+  /** Returns the sink attribute for {@code --allow}. */
+  private Map<String, String> kinds() throws RejectedException {
+    if (!options.containsKey("--allow")) {
+      return Map.of();
+    }
+    if (!options.containsKey("--manage")) {
+      throw new RejectedException(
+          "--allow requires --manage, which names the series that the cloud may act on.");
+    }
+    SinkAttribute kinds = SinkAttribute.MANAGED_KINDS;
+    try {
+      return Map.of(kinds.key(), kinds.parse(options.get("--allow")));
+    } catch (IllegalArgumentException e) {
+      throw new RejectedException(e.getMessage().replace("Attribute " + kinds.key(), "--allow"));
+    }
   }
 
   private String patterns(String option) throws RejectedException {

@@ -130,8 +130,10 @@ public final class JoinAnswers {
       for (Directive stored :
           ManagementBytes.decode(
               answer.getDirectives().get(0).getDirectives(), ManagementBytes::readDirectives)) {
-        // The box follows an announced address later, after it has checked it.
-        if (stored instanceof Directive.Setting setting && !setting.isAddress()) {
+        // The box checks an address and the managed kinds after its first heartbeat.
+        if (stored instanceof Directive.Setting setting
+            && !setting.isAddress()
+            && setting.needs().isEmpty()) {
           settings.put(setting.attribute(), setting.value());
         }
       }

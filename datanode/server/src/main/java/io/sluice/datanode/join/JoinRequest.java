@@ -16,7 +16,7 @@ import java.util.Optional;
  * The arguments of {@code sluice join}, as the request file has them.
  *
  * @param select empty if the option was not given
- * @param link the sink attributes that {@code --manage} and {@code --proxy} set
+ * @param link the sink attributes that {@code --manage}, {@code --allow} and {@code --proxy} set
  * @param sensorPassword empty if no user is to be created
  * @param unattended whether it comes from SLUICE_JOIN
  */

@@ -4,8 +4,22 @@ import io.sluice.common.time.TimePrecision;
 import io.sluice.common.ttl.DatabaseTtl;
 import io.sluice.storage.region.image.RegionImage;
 
-/** The TTLs of a database and its devices, with a trusted time. */
-public record DeviceExpiry(DatabaseTtl ttl, long nowMs, TimePrecision precision) {
+/**
+ * The TTLs of a database and its devices, with a trusted time.
+ *
+ * @param own the TTLs without those that a receiver has set
+ */
+public record DeviceExpiry(DatabaseTtl ttl, DatabaseTtl own, long nowMs, TimePrecision precision) {
+  /** Describes TTLs that no receiver has changed. */
+  public DeviceExpiry(DatabaseTtl ttl, long nowMs, TimePrecision precision) {
+    this(ttl, ttl, nowMs, precision);
+  }
+
+  /** Returns the timestamp before which even unsent points may be dropped when space runs out. */
+  public long firstUndroppableTime(RegionImage region) {
+    return Math.min(firstTime(region), new DeviceExpiry(own, nowMs, precision).firstTime(region));
+  }
+
   /** Returns the longest TTL among the devices of a region. */
   public long ttlMs(RegionImage region) {
     if (ttl.uniform() || region.schema().isEmpty()) {

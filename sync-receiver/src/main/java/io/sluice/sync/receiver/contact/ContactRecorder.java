@@ -3,6 +3,7 @@ package io.sluice.sync.receiver.contact;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
+import io.sluice.common.collect.LastUsed;
 import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.pipe.FindingConverter;
 import io.sluice.common.problem.Finding;
@@ -19,10 +20,12 @@ import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.frame.Refusal;
 import io.sluice.common.sync.manage.ManagementBytes;
+import io.sluice.common.sync.manage.Outcomes;
 import io.sluice.common.time.WallClock;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -66,6 +69,9 @@ public final class ContactRecorder extends ChannelDuplexHandler {
 
   /** The encoded status of the sender; null until it has sent one. */
   private ByteBuffer status;
+
+  /** The answers to inspections that the next heartbeat reports, by request. */
+  private final Map<Long, ByteBuffer> answers = new LastUsed<>(Outcomes.REQUESTS_MAX);
 
   /** The directives that were last sent on this connection; null if there were none. */
   private Frame.Directives directed;
@@ -144,6 +150,8 @@ public final class ContactRecorder extends ChannelDuplexHandler {
       condition = heartbeat.condition();
     } else if (message instanceof Frame.Problems report) {
       problems = new ReportedProblems(report, contacts.nowMs());
+    } else if (message instanceof Frame.Inspected answer) {
+      answers.put(answer.requestId(), answer.table());
     } else if (message instanceof Frame.Status report) {
       status = ManagementBytes.encode(out -> ManagementBytes.write(out, report.status()));
       // A sender that opts out discards its directives.
@@ -218,6 +226,8 @@ public final class ContactRecorder extends ChannelDuplexHandler {
       SenderContact heartbeat = heartbeat();
       if (status != null) {
         heartbeat.setReport(status);
+        answers.forEach(heartbeat::putToAnswers);
+        answers.clear();
         contacts
             .takeDirectives(heartbeat)
             .filter(this::isNews)

@@ -9,6 +9,7 @@ import io.sluice.common.rpc.SenderPipe;
 import io.sluice.common.rpc.SendersReport;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.manage.Directive;
+import io.sluice.common.sync.manage.Outcomes;
 import io.sluice.common.time.MonotonicClock;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,6 +82,9 @@ public final class SenderContacts {
   private static SenderContact merge(SenderContact earlier, SenderContact later) {
     if (!later.isSetHeardAtMs()) {
       return earlier.setOpen(false);
+    }
+    if (earlier.isSetAnswers() && earlier.getAnswersSize() <= Outcomes.REQUESTS_MAX) {
+      earlier.getAnswers().forEach(later::putToAnswers);
     }
     return earlier.isSetDataAtMs() && !later.isSetDataAtMs()
         ? later.setDataAtMs(earlier.getDataAtMs())

@@ -162,8 +162,7 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
       send(new Frame.Pong(ping.token()));
     } else if (message instanceof Frame.Introduction
         || message instanceof Frame.Heartbeat
-        || message instanceof Frame.Status
-        || message instanceof Frame.Problems
+        || message instanceof Frame.OfManagement
         || heartbeats != null
             && !(message instanceof Frame.Identify
                 || message instanceof Frame.Proof
@@ -213,7 +212,8 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
       heartbeats = new HeartbeatResponder(host, channel, this, session, sender, precision);
     } else if (heartbeats != null
         && ((frame instanceof Frame.Status && version >= Opening.VERSION_5)
-            || (frame instanceof Frame.Problems && version >= Opening.VERSION_6))) {
+            || ((frame instanceof Frame.Problems || frame instanceof Frame.Inspected)
+                && version >= Opening.VERSION_6))) {
       // ContactRecorder reports it with the next accepted heartbeat.
       return;
     } else if (heartbeats == null || !(frame instanceof Frame.Heartbeat)) {

@@ -66,7 +66,7 @@ final class SenderPrecision extends ChannelDuplexHandler {
   }
 
   private Directive converted(Directive directive) {
-    return directive instanceof Directive.Request request
+    return directive instanceof Directive.Request request && !request.kind().isInspection()
         ? new Directive.Request(
             request.id(),
             request.user(),

@@ -10,6 +10,7 @@ import io.sluice.common.sync.frame.Refusal;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.SenderStatus;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.sync.sender.core.AnswerFrames;
 import io.sluice.sync.sender.core.FeedEvent;
 import io.sluice.sync.sender.core.Health;
 import io.sluice.sync.sender.core.HeartbeatSchedule;
@@ -64,6 +65,9 @@ public final class HeartbeatLink {
     /** Returns the status, if this node reports one. */
     Optional<SenderStatus> status();
 
+    /** Returns the answers to the inspections that are still open. */
+    List<Frame.Inspected> answers();
+
     /** Handles the receiver's open directives. */
     void directed(UUID receiver, List<Directive> open);
   }
@@ -100,6 +104,7 @@ public final class HeartbeatLink {
   private Set<ProblemCode> sentProblems = Set.of();
 
   private final ProblemFrames problemFrames = new ProblemFrames();
+  private final AnswerFrames answerFrames = new AnswerFrames();
 
   /** The result of {@link Pipe#status} when the latest heartbeat was sent. */
   private Optional<SenderStatus> sentStatus = Optional.empty();
@@ -260,6 +265,7 @@ public final class HeartbeatLink {
     sentStatus = status;
     used = true;
     if (version >= Opening.VERSION_6) {
+      answerFrames.due(pipe.answers()).forEach(connection::send);
       problemFrames
           .ifNew(
               new Frame.Problems(terms.epochMs(), pipe.summarySeconds(), measured.findings()),
@@ -371,6 +377,7 @@ public final class HeartbeatLink {
     connection = null;
     used = false;
     problemFrames.forget();
+    answerFrames.disconnected();
     receiver = null;
   }
 }

@@ -47,6 +47,13 @@ public final class QueryGraph {
     return extended;
   }
 
+  /** Returns this graph without some queries. */
+  public QueryGraph without(List<String> names) {
+    var reduced = new QueryGraph(queries);
+    names.forEach(reduced.queries::remove);
+    return reduced;
+  }
+
   /** Returns the patterns that a query must skip, with its own targets last. */
   public List<PathPattern> exclusions(String name) {
     Footprint reader = queries.get(name);

@@ -1,28 +1,33 @@
 package io.sluice.datanode.statement.management;
 
+import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.DirectResp;
 import io.sluice.common.rpc.DirectivesInfo;
 import io.sluice.common.rpc.DirectivesResp;
+import io.sluice.common.rpc.ReceivedSettingInfo;
 import io.sluice.common.rpc.SenderEvent;
-import io.sluice.common.rpc.SenderEventsResp;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.ManagementBytes;
+import io.sluice.common.sync.manage.ReceivedSetting;
 import io.sluice.common.time.ShownTime;
 import io.sluice.datanode.membership.RemoteFailure;
 import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
 import java.time.ZoneId;
+import java.util.List;
 import org.apache.tsfile.enums.TSDataType;
 
 /** Builds the results of the statements that manage senders. */
 record ManagementRows(ZoneId zone, long nowMs) {
-  static StatementResult accepted(DirectResp answer, boolean request) {
+  static StatementResult accepted(DirectResp answer, Directive first) {
     String note;
     if (answer.getSenders() == 0) {
       note = "No sender matches. The settings are stored for senders that appear later.";
-    } else if (request) {
-      note = "SHOW SENDER REQUEST " + answer.getId() + " shows the results.";
+    } else if (first instanceof Directive.Request request) {
+      note =
+          "SHOW SENDER %s %d shows the results."
+              .formatted(request.kind().isInspection() ? "ANSWER" : "REQUEST", answer.getId());
     } else {
       note = "SHOW SENDERS shows the progress in the columns Pending and Failures.";
     }
@@ -58,13 +63,28 @@ record ManagementRows(ZoneId zone, long nowMs) {
     return table.result();
   }
 
-  StatementResult requests(SenderEventsResp answer) throws StatusException {
-    RemoteFailure.check(answer.getStatus());
+  StatementResult received(Catalog catalog) {
+    ResultTable table = new ResultTable().text("PipeSink", "Attribute", "Value", "User", "Time");
+    for (ReceivedSettingInfo info :
+        catalog.isSetReceived() ? catalog.getReceived() : List.<ReceivedSettingInfo>of()) {
+      ReceivedSetting received = ManagementBytes.decode(info.getSetting(), ReceivedSetting::read);
+      Directive.Setting setting = received.setting();
+      table.row(
+          received.sink(),
+          setting.attribute(),
+          setting.value(),
+          setting.user(),
+          ShownTime.of(setting.id(), zone));
+    }
+    return table.result();
+  }
+
+  StatementResult requests(List<SenderEvent> events) {
     ResultTable table =
         new ResultTable()
             .columns(TSDataType.INT64, "Id")
             .text("Name", "Pipe", "Request", "State", "Result", "User", "Time", "ClusterId");
-    for (SenderEvent request : answer.getEvents()) {
+    for (SenderEvent request : events) {
       table.row(
           request.getBeganMs(),
           orNull(request.getPipe().getClusterName()),
@@ -79,14 +99,13 @@ record ManagementRows(ZoneId zone, long nowMs) {
     return table.result();
   }
 
-  StatementResult outages(SenderEventsResp answer) throws StatusException {
-    RemoteFailure.check(answer.getStatus());
+  StatementResult outages(List<SenderEvent> events) {
     ResultTable table =
         new ResultTable()
             .text("Name", "Pipe", "State", "Began", "Ended")
             .columns(TSDataType.INT64, "Seconds")
             .text("Cause", "ClusterId");
-    for (SenderEvent outage : answer.getEvents()) {
+    for (SenderEvent outage : events) {
       long endMs = outage.isSetEndedMs() ? outage.getEndedMs() : nowMs;
       table.row(
           orNull(outage.getPipe().getClusterName()),
@@ -101,7 +120,7 @@ record ManagementRows(ZoneId zone, long nowMs) {
     return table.result();
   }
 
-  private static String orNull(String text) {
+  static String orNull(String text) {
     return text.isEmpty() ? null : text;
   }
 }

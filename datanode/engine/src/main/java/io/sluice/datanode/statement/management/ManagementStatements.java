@@ -5,11 +5,14 @@ import io.sluice.common.path.PathPattern;
 import io.sluice.common.path.PatternList;
 import io.sluice.common.rpc.DirectResp;
 import io.sluice.common.rpc.DirectivesInfo;
+import io.sluice.common.rpc.SenderEvent;
+import io.sluice.common.rpc.SenderEventsResp;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.ManagementBytes;
+import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;
@@ -21,12 +24,13 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Executes ALTER SENDERS, the requests to senders, and the statements that list them. */
 public record ManagementStatements(
-    ConfigNodeClient configNode, ClusterRegions regions, WallClock clock) {
+    ConfigNodeClient configNode, ClusterRegions regions, SettingParser parser, WallClock clock) {
   private static final Logger LOG = LoggerFactory.getLogger("sync.receiver");
 
   /** Executes a statement for a user; times are shown in {@code zone}. */
@@ -34,16 +38,28 @@ public record ManagementStatements(
       throws StatusException {
     regions.features().require(Feature.SENDER_MANAGEMENT);
     if (statement instanceof ManagementStatement.Set set) {
-      List<Directive> settings = new ArrayList<>();
-      ManagedSettings.validate(set.attributes())
-          .forEach((name, value) -> settings.add(new Directive.Setting(0, user, name, value)));
-      return direct(set.senders(), set.pipe(), settings);
+      return direct(
+          set.senders(),
+          set.pipe(),
+          parse(set, user).stream().<Directive>map(ParsedSetting::setting).toList());
+    } else if (statement instanceof ManagementStatement.DryRun dryRun) {
+      ManagementStatement.Set set = dryRun.change();
+      regions.features().require(Feature.MANAGED_KINDS);
+      return new DryRun(parse(set, user))
+          .of(events(configNode.read(node -> node.getSenderStatuses(set.senders(), set.pipe()))));
+    } else if (statement instanceof ManagementStatement.Inspect inspect) {
+      return direct(inspect.senders(), "", List.of(inspection(inspect, user)));
     } else if (statement instanceof ManagementStatement.Compare compare) {
       Directive.Kind kind = compare.repair() ? Directive.Kind.REPAIR : Directive.Kind.VERIFY;
       return direct(
           compare.senders(), "", List.of(new Directive.Request(0, user, kind, PipeSelection.ALL)));
     } else if (statement instanceof ManagementStatement.Fetch fetch) {
-      var request = new Directive.Request(0, user, Directive.Kind.FETCH, selection(fetch));
+      var request =
+          new Directive.Request(
+              0,
+              user,
+              Directive.Kind.FETCH,
+              selection(fetch.selection().patterns(), fetch.selection().times()));
       return direct(fetch.senders(), "", List.of(request));
     } else if (statement instanceof ManagementStatement.Reset reset) {
       return reset(reset, user);
@@ -59,28 +75,76 @@ public record ManagementStatements(
       throws StatusException {
     if (statement instanceof ManagementStatement.ShowRequests show) {
       return rows.requests(
-          configNode.read(node -> node.getSenderRequests(show.senders(), show.id())));
+          events(configNode.read(node -> node.getSenderRequests(show.senders(), show.id()))));
     } else if (statement instanceof ManagementStatement.ShowOutages show) {
-      return rows.outages(configNode.read(node -> node.getSenderOutages(show.senders())));
+      return rows.outages(events(configNode.read(node -> node.getSenderOutages(show.senders()))));
+    } else if (statement instanceof ManagementStatement.ShowSettings show
+        && show.senders().isEmpty()) {
+      return rows.settings(configNode.read(node -> node.getSenderSettings()));
     }
-    return rows.settings(configNode.read(node -> node.getSenderSettings()));
+    regions.features().require(Feature.MANAGED_KINDS);
+    if (statement instanceof ManagementStatement.ShowSettings show) {
+      return rows.settings(configNode.read(node -> node.getSettingsOfSenders(show.senders())));
+    } else if (statement instanceof ManagementStatement.ShowAnswer show) {
+      return AnswerRows.of(
+          show.id(),
+          events(configNode.read(node -> node.getSenderAnswers(show.senders(), show.id()))));
+    }
+    regions.refreshIfReachable();
+    return rows.received(regions.catalog());
   }
 
-  private static PipeSelection selection(ManagementStatement.Fetch fetch) throws StatusException {
-    List<PathPattern> patterns =
-        fetch.selection().patterns().stream().map(PathPattern::of).toList();
-    String text = PatternList.join(patterns);
+  private static List<SenderEvent> events(SenderEventsResp answer) throws StatusException {
+    RemoteFailure.check(answer.getStatus());
+    return answer.getEvents();
+  }
+
+  private List<ParsedSetting> parse(ManagementStatement.Set set, String user)
+      throws StatusException {
+    List<Directive.Setting> settings = new ArrayList<>();
+    ManagedSettings.validate(set.attributes())
+        .forEach((name, value) -> settings.add(new Directive.Setting(0, user, name, value)));
+    if (settings.stream().anyMatch(Directive.Setting::isAddress)
+        && settings.stream().anyMatch(one -> one.needs().isPresent())) {
+      throw new StatusException(
+          StatusCode.PIPESINK_ERROR,
+          "Set host and port in a statement without MQTT rules, TTLs and continuous queries.");
+    }
+    return parser.parse(settings);
+  }
+
+  private static Directive inspection(ManagementStatement.Inspect inspect, String user)
+      throws StatusException {
+    PipeSelection series = selection(List.of(inspect.pattern()), TimeRange.ALL);
+    return Stream.of(Directive.Kind.values())
+        .filter(kind -> kind.isInspection() && kind.name().equals(inspect.subject()))
+        .filter(kind -> kind == Directive.Kind.SERIES || series.equals(PipeSelection.ALL))
+        .map(kind -> new Directive.Request(0, user, kind, series))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new StatusException(
+                    StatusCode.SEMANTIC_ERROR,
+                    "INSPECT SENDERS must end with SERIES [pattern], PIPE_DETAILS, NODE_LOG or SYNC_LOG."));
+  }
+
+  private static PipeSelection selection(List<List<String>> patterns, TimeRange times)
+      throws StatusException {
+    String text = PatternList.join(patterns.stream().map(PathPattern::of).toList());
     if (text.length() > Directive.VALUE_CHARS_MAX) {
       throw new StatusException(
           StatusCode.PIPE_ERROR,
-          "The patterns of FETCH SENDERS are longer than %d characters. Use wildcards."
+          "The patterns of the request are longer than %d characters. Use wildcards."
               .formatted(Directive.VALUE_CHARS_MAX));
     }
-    return new PipeSelection(ManagedSettings.patterns(text), fetch.selection().times());
+    return new PipeSelection(ManagedSettings.patterns(text), times);
   }
 
   private StatementResult direct(String senders, String pipe, List<Directive> directives)
       throws StatusException {
+    if (directives.stream().anyMatch(one -> one.needs().isPresent())) {
+      regions.features().require(Feature.MANAGED_KINDS);
+    }
     var wanted =
         new DirectivesInfo(
             senders, pipe, ManagementBytes.encode(out -> ManagementBytes.write(out, directives)));
@@ -95,7 +159,7 @@ public record ManagementStatements(
                 directives.stream()
                     .map(one -> one.text(regions.precision()))
                     .collect(Collectors.joining(","))));
-    return ManagementRows.accepted(answer, directives.get(0) instanceof Directive.Request);
+    return ManagementRows.accepted(answer, directives.get(0));
   }
 
   private StatementResult reset(ManagementStatement.Reset reset, String user)

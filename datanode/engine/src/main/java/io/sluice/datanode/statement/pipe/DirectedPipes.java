@@ -4,7 +4,6 @@ import io.sluice.common.path.PathPattern;
 import io.sluice.common.pipe.PipeScopeConverter;
 import io.sluice.common.rpc.PipeInfo;
 import io.sluice.common.status.StatusException;
-import io.sluice.common.sync.ManagedSelection;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.Outcome;
@@ -20,13 +19,14 @@ import io.sluice.sql.statement.PipeStatement;
 import io.sluice.sync.sender.config.SinkTarget;
 import java.io.IOException;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Carries out a receiver's directives within the limits that this cluster has set. Thread-safe. */
+/** Carries out the directives about a pipe, after its opt-in was checked. Thread-safe. */
 public final class DirectedPipes {
   private static final Logger LOG = LoggerFactory.getLogger("sync.sender");
 
@@ -50,18 +50,21 @@ public final class DirectedPipes {
   }
 
   /**
-   * Applies one setting, or the parts of an address together. Idempotent.
+   * Applies valid settings of the pipe and its sink. Idempotent.
    *
    * @param receiver the cluster that has sent the settings
    */
-  public void apply(PipeInfo known, UUID receiver, List<Directive.Setting> settings)
+  public void apply(PipeInfo pipe, UUID receiver, List<Directive.Setting> settings)
       throws StatusException {
-    PipeInfo pipe = current(known);
-    List<Attribute> attributes =
-        settings.stream().map(each -> new Attribute(each.attribute(), each.value())).toList();
-    String selection = ManagedSettings.validate(attributes).get(Directive.Setting.SELECTION);
-    if (selection != null) {
-      select(pipe, ManagedSettings.patterns(selection));
+    List<Attribute> attributes = new ArrayList<>();
+    for (Directive.Setting setting : settings) {
+      if (setting.attribute().equals(Directive.Setting.SELECTION)) {
+        select(pipe, ManagedSettings.patterns(setting.value()));
+      } else {
+        attributes.add(new Attribute(setting.attribute(), setting.value()));
+      }
+    }
+    if (attributes.isEmpty()) {
       return;
     }
     SinkTarget before = SinkTargets.of(pipe.getSink());
@@ -75,7 +78,7 @@ public final class DirectedPipes {
 
   private void select(PipeInfo pipe, List<PathPattern> patterns) throws StatusException {
     PipeSelection now = PipeScopeConverter.of(pipe).selection();
-    requireAllowed(pipe, new PipeSelection(patterns, now.times()));
+
     if (!patterns.equals(now.patterns())) {
       var next =
           new PipeStatement.Selection(
@@ -104,11 +107,11 @@ public final class DirectedPipes {
             .formatted(before.address(), after.address(), problem));
   }
 
-  /** Carries out a request, and returns its result. */
+  /** Carries out VERIFY, REPAIR or FETCH, and returns its result. */
   public Outcome run(
-      PipeInfo known, Directive.Request request, HistoryUpload upload, TaskProgress progress)
+      PipeInfo pipe, Directive.Request request, HistoryUpload upload, TaskProgress progress)
       throws StatusException {
-    PipeInfo pipe = current(known);
+
     if (request.kind() != Directive.Kind.FETCH) {
       verification.awaitConnected(pipe.getName());
       List<RegionReport> repaired =
@@ -118,8 +121,12 @@ public final class DirectedPipes {
       return new ComparisonSummary(repaired, verification.verifyAll(pipe.getName(), progress))
           .outcome(request);
     }
-    requireAllowed(pipe, request.selection());
+
     ReceiverHistory.Fetched sent = upload.upload(pipe.getNumber(), request.selection(), progress);
+    if (sent.series() == 0) {
+      throw SinkAttributes.refused(
+          "No series matches. Use the sender's own paths, without its prefix.");
+    }
     return Outcome.of(
         request,
         Outcome.State.DONE,
@@ -128,22 +135,12 @@ public final class DirectedPipes {
   }
 
   /** Reads the pipe from the metadata, because its owner may just have withdrawn the permission. */
-  private PipeInfo current(PipeInfo known) throws StatusException {
+  public PipeInfo current(PipeInfo known) throws StatusException {
     PipeInfo pipe = regions.pipe(known.getName()).getPipe();
     if (pipe.getNumber() != known.getNumber() || ManagedSettings.allowed(pipe).isEmpty()) {
       throw SinkAttributes.refused("The sender no longer lets the receiver manage this pipe.");
     }
     return pipe;
-  }
-
-  private static void requireAllowed(PipeInfo pipe, PipeSelection wanted) throws StatusException {
-    ManagedSelection allowed = ManagedSettings.allowed(pipe).orElseThrow();
-    Optional<PathPattern> outside = allowed.firstOutside(wanted);
-    if (outside.isPresent()) {
-      throw SinkAttributes.refused(
-          "%s is outside the sender's managed_selection '%s'. Ask for less, or widen that attribute at the sender."
-              .formatted(outside.get(), allowed));
-    }
   }
 
   public TimePrecision precision() {

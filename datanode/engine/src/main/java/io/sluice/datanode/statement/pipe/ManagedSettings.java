@@ -7,9 +7,12 @@ import io.sluice.common.rpc.PipeInfo;
 import io.sluice.common.rpc.PipeSinkInfo;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.LinkAttributes;
+import io.sluice.common.sync.ManagedKind;
 import io.sluice.common.sync.ManagedSelection;
+import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.sync.SinkAttribute;
 import io.sluice.common.sync.manage.Directive;
+import io.sluice.common.sync.manage.OptIn;
 import io.sluice.sql.expression.Attribute;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -22,11 +25,13 @@ import java.util.stream.Stream;
 /** The settings of a pipe that its receiver may change (ADR 80). */
 public final class ManagedSettings {
   private static final List<String> NAMES =
-      Stream.concat(
+      Stream.of(
               Stream.of(Directive.Setting.SELECTION),
               Stream.of(SinkAttribute.values())
                   .filter(each -> each.is(SinkAttribute.Trait.REMOTE))
-                  .map(SinkAttribute::key))
+                  .map(SinkAttribute::key),
+              ManagedKind.SETTINGS.stream().map(ManagedKind::key))
+          .flatMap(names -> names)
           .toList();
 
   private ManagedSettings() {}
@@ -46,7 +51,7 @@ public final class ManagedSettings {
   }
 
   /**
-   * Checks the attributes of ALTER SENDERS as far as that is possible without a sender.
+   * Checks the names and lengths in ALTER SENDERS, and the values for the pipe and its sink.
    *
    * @return the values by their settings' names
    * @throws StatusException naming an attribute that is unknown, repeated or invalid
@@ -56,17 +61,19 @@ public final class ManagedSettings {
     List<Attribute> ofSink = new ArrayList<>();
     for (Attribute attribute : attributes) {
       String name = name(attribute.name());
-      if (attribute.value().length() > Directive.VALUE_CHARS_MAX) {
+      boolean document = ManagedKind.ofSetting(name).isPresent();
+      int charsMax = document ? Directive.DOCUMENT_CHARS_MAX : Directive.VALUE_CHARS_MAX;
+      if (attribute.value().length() > charsMax) {
         throw SinkAttributes.refused(
-            "Attribute %s is longer than %d characters."
-                .formatted(name, Directive.VALUE_CHARS_MAX));
+            "Attribute %s is longer than %d characters.".formatted(name, charsMax));
       }
-      if (values.put(name, attribute.value()) != null) {
+      if (values.put(name, document ? attribute.value().stripTrailing() : attribute.value())
+          != null) {
         throw SinkAttributes.refused("Attribute " + name + " is given more than once.");
       }
       if (name.equals(Directive.Setting.SELECTION)) {
         patterns(attribute.value());
-      } else {
+      } else if (!document) {
         ofSink.add(attribute);
       }
     }
@@ -115,7 +122,8 @@ public final class ManagedSettings {
     SinkFields.read(sink)
         .forEach(
             (attribute, text) -> {
-              if (attribute.is(SinkAttribute.Trait.REMOTE)) {
+              if (attribute.is(SinkAttribute.Trait.REMOTE)
+                  || attribute == SinkAttribute.MANAGED_KINDS) {
                 values.put(attribute.key(), text);
               }
             });
@@ -125,5 +133,16 @@ public final class ManagedSettings {
   /** Returns the series that a pipe's receiver may ask for, if it may manage the pipe. */
   public static Optional<ManagedSelection> allowed(PipeInfo pipe) {
     return ManagedSelection.of(new LinkAttributes(pipe.getSink().getLinkAttributes()));
+  }
+
+  /** Returns what the receiver of a sink may do, if one of the pipes uses that sink. */
+  public static Optional<OptIn> optIn(String sink, List<PipeInfo> pipes) {
+    List<PipeInfo> using =
+        pipes.stream().filter(pipe -> pipe.getSink().getName().equals(sink)).toList();
+    List<PipeSelection> sent =
+        using.stream().map(pipe -> PipeScopeConverter.of(pipe).selection()).toList();
+    return using.stream()
+        .findFirst()
+        .flatMap(pipe -> OptIn.of(new LinkAttributes(pipe.getSink().getLinkAttributes()), sent));
   }
 }

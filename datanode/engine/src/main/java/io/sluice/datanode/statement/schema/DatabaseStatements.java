@@ -6,6 +6,8 @@ import io.sluice.common.rpc.DatabaseInfo;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.ttl.DatabaseTtl;
+import io.sluice.common.ttl.TtlRules;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;
 import io.sluice.datanode.result.ResultTable;
@@ -273,10 +275,12 @@ public final class DatabaseStatements {
           "MinDataRegionGroupNum",
           "MaxDataRegionGroupNum");
     }
+    TtlRules ttls = TtlStatements.rulesOf(regions.catalog());
     for (DatabaseInfo database : matching(pattern)) {
       List<Object> row = new ArrayList<>();
       row.add(database.getName());
-      row.add(database.isSetTtlMs() ? database.getTtlMs() : null);
+      long ttlMs = ttls.of(database.getName(), database.getTtlMs()).databaseMs();
+      row.add(ttlMs == DatabaseTtl.FOREVER ? null : ttlMs);
       row.add(database.getDataReplicationFactor());
       row.add(database.getDataReplicationFactor());
       row.add(TIME_PARTITION_INTERVAL_MS);

@@ -2,9 +2,11 @@ package io.sluice.datanode.statement.schema;
 
 import io.sluice.common.feature.Feature;
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.DatabaseInfo;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.ttl.DatabaseTtl;
+import io.sluice.common.ttl.TtlRules;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;
 import io.sluice.datanode.result.ResultTable;
@@ -13,7 +15,6 @@ import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.sql.statement.TtlStatement;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import org.apache.tsfile.enums.TSDataType;
 
@@ -54,6 +55,10 @@ public final class TtlStatements {
     long sentMs = ttlMs == DatabaseTtl.INF && !rules ? NO_TTL : ttlMs;
     RemoteFailure.check(configNode.call(leader -> leader.setTtl(path.toString(), sentMs)));
     regions.refresh();
+    if (regions.catalog().getReceivedTtlRulesSize() > 0) {
+      return new StatementResult.Done(
+          "A receiver has set TTLs, which can take precedence. See SHOW RECEIVED SETTINGS and SHOW ALL TTL.");
+    }
     return new StatementResult.Done(
         path.hasWildcard() && ttlMs != NO_TTL ? shortened(matching, ttlMs) : "");
   }
@@ -76,8 +81,12 @@ public final class TtlStatements {
   private StatementResult show(List<PathPattern> patterns) {
     regions.refreshIfReachable();
     Map<String, Long> ttls = new TreeMap<>();
-    databases(patterns).forEach(info -> ttls.put(info.getName(), info.getTtlMs()));
-    Map<String, Long> rules = Objects.requireNonNullElse(regions.catalog().getTtlRules(), Map.of());
+    TtlRules inForce = rulesOf(regions.catalog());
+    databases(patterns)
+        .forEach(
+            info ->
+                ttls.put(info.getName(), inForce.of(info.getName(), info.getTtlMs()).databaseMs()));
+    Map<String, Long> rules = inForce.all();
     rules.forEach(
         (path, ttlMs) -> {
           // The row of a database shows the TTL of its devices, not that of a device with its name.
@@ -90,5 +99,9 @@ public final class TtlStatements {
     ResultTable table = new ResultTable().text("Database").columns(TSDataType.INT64, "TTL");
     ttls.forEach((path, ttlMs) -> table.row(path, ttlMs == DatabaseTtl.FOREVER ? null : ttlMs));
     return table.result();
+  }
+
+  static TtlRules rulesOf(Catalog catalog) {
+    return new TtlRules(catalog.getTtlRules(), catalog.getReceivedTtlRules());
   }
 }

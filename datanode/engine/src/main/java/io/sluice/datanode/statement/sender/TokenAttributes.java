@@ -3,6 +3,7 @@ package io.sluice.datanode.statement.sender;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.BoxName;
+import io.sluice.common.sync.SinkAttribute;
 import io.sluice.common.time.TimeBase;
 import io.sluice.sql.expression.Attribute;
 import io.sluice.sql.time.DurationText;
@@ -16,14 +17,15 @@ import java.util.Optional;
  * The validated WITH clause of CREATE JOIN TOKEN.
  *
  * @param manage the patterns that the printed command passes to {@code --manage}; empty for none
+ * @param allow the same for {@code --allow}
  */
 record TokenAttributes(
-    long expiresAtMs, int uses, String namePattern, boolean replaces, String manage) {
+    long expiresAtMs, int uses, String namePattern, boolean replaces, String manage, String allow) {
   private static final long VALID_MS_MAX = 3_660L * 24 * 3_600_000;
 
   static TokenAttributes of(List<Attribute> attributes, long nowMs) throws StatusException {
     Map<String, String> given =
-        byName(attributes, List.of("expires", "uses", "name", "replace", "manage"));
+        byName(attributes, List.of("expires", "uses", "name", "replace", "manage", "allow"));
     String uses = given.getOrDefault("uses", "1");
     if (!uses.matches("[1-9][0-9]{0,5}")) {
       throw invalid("uses must be a number from 1 to 999999.");
@@ -50,7 +52,19 @@ record TokenAttributes(
         Integer.parseInt(uses),
         name,
         replace.equals("true"),
-        given.getOrDefault("manage", ""));
+        given.getOrDefault("manage", ""),
+        allow(given));
+  }
+
+  private static String allow(Map<String, String> given) throws StatusException {
+    if (given.containsKey("allow") && given.getOrDefault("manage", "").isEmpty()) {
+      throw invalid("allow requires manage, such as manage='root.**'.");
+    }
+    try {
+      return SinkAttribute.MANAGED_KINDS.parse(given.getOrDefault("allow", ""));
+    } catch (IllegalArgumentException e) {
+      throw invalid(e.getMessage().replace(SinkAttribute.MANAGED_KINDS.key(), "allow"));
+    }
   }
 
   /** Returns the values by their names in lower case, and rejects unknown and repeated names. */
@@ -84,7 +98,8 @@ record TokenAttributes(
   String options() {
     return " --name "
         + (namePattern.contains("*") ? "NAME" : namePattern)
-        + (manage.isEmpty() ? "" : " --manage '" + manage.replace("'", "'\\''") + "'");
+        + (manage.isEmpty() ? "" : " --manage '" + manage.replace("'", "'\\''") + "'")
+        + (allow.isEmpty() ? "" : " --allow " + allow);
   }
 
   static StatusException invalid(String why) {

@@ -15,7 +15,7 @@ class TokenAttributesTest {
   @Test
   void aTokenIsForOneBoxAndOneDayByDefault() throws StatusException {
     assertThat(TokenAttributes.of(List.of(), 5))
-        .isEqualTo(new TokenAttributes(86_400_005, 1, "*", false, ""));
+        .isEqualTo(new TokenAttributes(86_400_005, 1, "*", false, "", ""));
     assertThat(TokenAttributes.of(List.of(new Attribute("Expires", "1h30m")), 0).expiresAtMs())
         .isEqualTo(5_400_000);
   }
@@ -51,5 +51,14 @@ class TokenAttributesTest {
   void hostsAreNamesOrAddresses() throws StatusException {
     assertThat(JoinStatements.hosts("Cloud.example.com, 10.0.0.5,2001:db8::1"))
         .containsExactly("cloud.example.com", "10.0.0.5", "2001:db8::1");
+  }
+
+  @Test
+  void theCommandAllowsTheKindsOfTheToken() throws StatusException {
+    var allow = new Attribute("allow", "LOG, ttl");
+    assertThat(TokenAttributes.of(List.of(new Attribute("manage", "root.**"), allow), 0).options())
+        .endsWith("--manage 'root.**' --allow ttl,log");
+    assertThatThrownBy(() -> TokenAttributes.of(List.of(allow), 0))
+        .hasMessageContaining("requires manage");
   }
 }

@@ -192,7 +192,7 @@ public final class PayloadParser {
   }
 
   /** In JSON, an equals sign can occur only after a quotation mark. */
-  private static boolean isLineProtocol(byte[] payload) throws MalformedPayloadException {
+  static boolean isLineProtocol(byte[] payload) throws MalformedPayloadException {
     int lineStart = 0;
     for (int i = 0; i < payload.length && payload[i] != '"'; i++) {
       if (payload[i] == '\n') {

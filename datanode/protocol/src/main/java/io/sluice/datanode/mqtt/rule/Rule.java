@@ -1,5 +1,7 @@
 package io.sluice.datanode.mqtt.rule;
 
+import java.util.List;
+
 /**
  * What happens to the messages whose topics match a filter.
  *
@@ -19,6 +21,15 @@ public record Rule(
   /** Applies to the topics that no rule matches. */
   public static final Rule DEFAULT =
       new Rule(TopicFilter.parse("#"), 0, false, Retained.DEFAULT, false, Timestamps.AUTO, null);
+
+  /** The group and the node, below the prefix. */
+  private static final PathTemplate EDGE_NODE =
+      new PathTemplate(List.of(new PathTemplate.Levels(1, 2), new PathTemplate.Levels(3, 4)));
+
+  /** Returns the path of a Sparkplug edge node. */
+  public PathTemplate edgeNodePath() {
+    return filter.isSparkplug() && mapping != null ? mapping.path() : EDGE_NODE;
+  }
 
   /** What happens to a message that has the retain flag. */
   public enum Retained {

@@ -7,7 +7,6 @@ import io.sluice.datanode.mqtt.payload.Limits;
 import io.sluice.datanode.mqtt.payload.MalformedPayloadException;
 import io.sluice.datanode.mqtt.payload.Payload;
 import io.sluice.datanode.mqtt.payload.PayloadParser;
-import io.sluice.datanode.mqtt.rule.PathTemplate;
 import io.sluice.datanode.mqtt.rule.Rule;
 import io.sluice.datanode.mqtt.rule.Rules;
 import io.sluice.datanode.mqtt.sparkplug.core.EdgeNode;
@@ -27,9 +26,6 @@ import java.util.function.ToLongFunction;
 
 /** Turns a Sparkplug message into rows and the next state of its edge node. Changes nothing. */
 public final class SparkplugReader {
-  /** The group and the node, below the prefix. */
-  private static final PathTemplate DEFAULT_PATH =
-      new PathTemplate(List.of(new PathTemplate.Levels(1, 2), new PathTemplate.Levels(3, 4)));
 
   /** The points and the row of a metric take this many times its own heap. */
   private static final int HEAP_FACTOR = 3;
@@ -188,10 +184,9 @@ public final class SparkplugReader {
   }
 
   private Payload rows(String edgeNode, Rule rule, Transition.Result result, Set<String> notices) {
-    boolean ownPath = rule.filter().isSparkplug() && rule.mapping() != null;
+
     try {
-      String path =
-          paths.path(ownPath ? rule.mapping().path() : DEFAULT_PATH, birthTopic(edgeNode));
+      String path = paths.path(rule.edgeNodePath(), birthTopic(edgeNode));
       return SparkplugRows.of(path, result.points(), paths.precision(), result.problem())
           .with(notices);
     } catch (MalformedPayloadException e) {

@@ -18,6 +18,7 @@ import {
 } from "../ui/format.js";
 import { emptyState, notice } from "../ui/states.js";
 import { Table } from "../ui/table.js";
+import { configurationCard } from "./configuration.js";
 import { requestButtons, requestTable } from "./requests.js";
 import { loadFleet } from "./senders.js";
 import { changeSettings, settingsList } from "./settings.js";
@@ -73,6 +74,7 @@ export function edgePage(parameters, signal) {
         settings(sender, view.refresh),
         section("Details", details(sender)),
       ),
+      isManaged(sender) && configurationCard(sender, view.refresh),
       h(
         "section",
         { class: "card" },
@@ -82,9 +84,7 @@ export function edgePage(parameters, signal) {
           h("h2", {}, "Requests"),
           mayAsk && h("div", { class: "row end" }, requestButtons(sender, view.refresh)),
         ),
-        requests.length > 0
-          ? requestsTable.view(requests)
-          : note("No request to verify, repair or fetch data is stored."),
+        requests.length > 0 ? requestsTable.view(requests) : note("No request is stored."),
       ),
       section(
         "Outages",

@@ -9,6 +9,7 @@ import { confirmAction, openForm } from "../ui/dialog.js";
 import { h } from "../ui/dom.js";
 import { emptyState } from "../ui/states.js";
 import { Table } from "../ui/table.js";
+import { answerButton, inspect } from "./inspection.js";
 import { edgeTarget } from "./target.js";
 import { liveView, showRows, timeColumn } from "./view.js";
 
@@ -69,7 +70,10 @@ export function requestTable(withNames, view) {
       {
         title: "",
         style: "action",
-        cell: (row) => mayStop(row) && button("Stop", () => stop(row, view.refresh)),
+        cell: (row) =>
+          mayStop(row)
+            ? button("Stop", () => stop(row, view.refresh))
+            : may("MAINTAIN") && answerButton(row),
       },
     ],
     redraw: view.draw,
@@ -101,6 +105,7 @@ export function requestsView(_parameters, signal) {
  */
 export function requestButtons(sender, onSent) {
   return [
+    sender && button("Inspect", () => inspect(sender, onSent)),
     button("Verify", () => compare("Verify", sender, onSent)),
     button("Repair", () => compare("Repair", sender, onSent)),
     button("Fetch data", () => fetchData(sender, onSent)),

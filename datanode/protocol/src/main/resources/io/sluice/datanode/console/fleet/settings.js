@@ -7,6 +7,9 @@ import { confirmAction, openForm } from "../ui/dialog.js";
 import { h } from "../ui/dom.js";
 import { emptyState } from "../ui/states.js";
 import { Table } from "../ui/table.js";
+import { configurationButtons, editButton } from "./configuration.js";
+import { dryRun } from "./dry-run.js";
+import { reportedBy } from "./reported.js";
 import { loadFleet } from "./senders.js";
 import { edgeTarget } from "./target.js";
 import { liveView, showRows, timeColumn } from "./view.js";
@@ -40,20 +43,12 @@ const ATTRIBUTES = [
   { name: "port", label: "Receiver's port", example: "6667" },
 ];
 
-/**
- * Returns the settings that an edge has reported. It omits those that have their default.
- * @param {Sender | null} sender
- */
-function reportedBy(sender) {
-  const pairs = (sender?.row.Settings ?? "").matchAll(/(\w+)='((?:[^']|'')*)'/g);
-  return new Map([...pairs].map(([, name, value = ""]) => [name, value.replaceAll("''", "'")]));
-}
-
 /** @param {Sender} sender */
 export function settingsList(sender) {
   const reported = reportedBy(sender);
   return definitions("facts", [
     ["Widest selection", sender.row.ManagedSelection],
+    ["Also allows", reported.get("managed_kinds")?.replaceAll(",", ", ")],
     ...ATTRIBUTES.map(
       ({ name, label, fallback }) =>
         /** @type {[string, string | HTMLElement]} */ ([
@@ -100,6 +95,13 @@ export function changeSettings(sender, onChanged) {
   const target = edgeTarget(sender);
   const reported = reportedBy(sender);
   const rows = ATTRIBUTES.map((attribute) => attributeRow(attribute, reported.get(attribute.name)));
+  const statement = () => {
+    const assignments = rows.map(({ assignment }) => assignment()).filter(Boolean);
+    if (assignments.length === 0) {
+      throw new Error("Change at least one setting.");
+    }
+    return `ALTER SENDERS ${target.quoted()}${pipeClause(sender?.row)} SET ${assignments.join(", ")}`;
+  };
   openForm({
     title: `Change the settings of ${target.name}`,
     content: [
@@ -115,18 +117,10 @@ export function changeSettings(sender, onChanged) {
         "Only ticked settings change. An empty field restores the default.",
         !sender && " The settings also apply to edges that join later.",
       ),
+      dryRun(statement),
     ],
     action: "Apply",
-    onSubmit: async () => {
-      const assignments = rows.map(({ assignment }) => assignment()).filter(Boolean);
-      if (assignments.length === 0) {
-        throw new Error("Change at least one setting.");
-      }
-      await target.send(
-        `ALTER SENDERS ${target.quoted()}${pipeClause(sender?.row)} SET ${assignments.join(", ")}`,
-        onChanged,
-      );
-    },
+    onSubmit: () => target.send(statement(), onChanged),
   });
 }
 
@@ -159,9 +153,10 @@ export function settingsView(_parameters, signal) {
       { title: "Edges", style: "name", cell: (row) => row.Name ?? row.Senders },
       { title: "Pipe", style: "muted", cell: (row) => row.Pipe ?? "all" },
       { title: "Attribute", cell: (row) => row.Attribute },
-      { title: "Value", style: "wrap", cell: (row) => row.Value },
+      { title: "Value", style: "wrap", cell: (row) => h("pre", { class: "stored" }, row.Value) },
       { title: "User", cell: (row) => row.User },
       timeColumn("Time", "Time"),
+      { title: "", style: "action", cell: (row) => editButton(row, view.refresh) },
       {
         title: "",
         style: "action",
@@ -182,7 +177,7 @@ export function settingsView(_parameters, signal) {
         );
   }
 
-  return view;
+  return { ...view, controls: configurationButtons(view.refresh) };
 }
 
 /**

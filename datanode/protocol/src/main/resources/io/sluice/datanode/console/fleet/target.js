@@ -10,10 +10,12 @@ import { notice } from "../ui/states.js";
 /**
  * Returns the part of a form that names the edges. One edge is named by its ID, because names need not be unique.
  * @param {import("./senders.js").Sender | null} sender null asks for a pattern
+ * @param {string} [value] the initial pattern
  */
-export function edgeTarget(sender) {
+export function edgeTarget(sender, value) {
   const pattern = h("input", {
     name: "edges",
+    value,
     placeholder: "site*",
     required: true,
     autocomplete: "off",
@@ -57,7 +59,7 @@ function showCounts({ Senders, Unreachable, NotManaged, Note }) {
     notManaged > 0 &&
       notice(
         "warn",
-        `Not opted in: ${formatCount(notManaged)}. Such an edge ignores this until its sink has the attribute managed_selection.`,
+        `Not opted in: ${formatCount(notManaged)}. Such an edge ignores this until the attributes managed_selection and managed_kinds of its sink allow it.`,
       ),
   );
 }

@@ -37,6 +37,8 @@ export function addEdge(onCreated) {
     ),
   );
   const manage = h("input", { type: "checkbox", checked: true });
+  const allow = h("input", { type: "checkbox" });
+  manage.onchange = () => (allow.disabled = !manage.checked);
   const replace = h("input", { type: "checkbox" });
   openForm({
     title: "Add an edge",
@@ -56,6 +58,7 @@ export function addEdge(onCreated) {
         "div",
         {},
         checkbox("Let this cluster change the edge's settings and ask it for data", manage),
+        checkbox("Also let it set MQTT rules, TTLs and summaries, and read the logs", allow),
         checkbox("Replace the existing edge that has this name", replace),
       ),
     ],
@@ -67,6 +70,7 @@ export function addEdge(onCreated) {
         `expires=${quoteText(expires.value)}`,
         `replace=${replace.checked}`,
         ...(manage.checked ? ["manage='root.**'"] : []),
+        ...(manage.checked && allow.checked ? ["allow='all'"] : []),
       ];
       const [token = {}] = await selectRows(`CREATE JOIN TOKEN WITH ${attributes.join(", ")}`, {
         timeZone: "UTC",

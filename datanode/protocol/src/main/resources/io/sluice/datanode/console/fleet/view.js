@@ -4,6 +4,7 @@ import { h, render } from "../ui/dom.js";
 import { formatUtc } from "../ui/format.js";
 import { Poller } from "../ui/poller.js";
 import { pollerState } from "../ui/states.js";
+import { Table } from "../ui/table.js";
 
 /**
  * @typedef {import("../app/api.js").Row} Row
@@ -37,6 +38,24 @@ export function liveView(load, content, signal) {
 
   draw();
   return { element, draw, refresh: () => poller.refresh() };
+}
+
+/**
+ * Returns a table whose rows do not change.
+ * @param {string} label
+ * @param {Column[]} columns
+ * @param {Row[]} rows
+ */
+export function fixedTable(label, columns, rows) {
+  const element = h("div", { class: "card" });
+  const table = new Table({ label, columns, redraw });
+
+  function redraw() {
+    render(element, table.view(rows));
+  }
+
+  redraw();
+  return element;
 }
 
 /**

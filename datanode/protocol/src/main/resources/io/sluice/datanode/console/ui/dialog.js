@@ -70,7 +70,7 @@ export function openForm({ title, content, action, style = "primary", onSubmit }
   const form = h("form", { class: "stack", onsubmit }, content, failure);
   form.append(h("footer", {}, cancel, submit));
   const dialog = openDialog(title, form);
-  const first = form.querySelector("input, select");
+  const first = form.querySelector("input, select, textarea");
   (first instanceof HTMLElement ? first : cancel).focus();
 }
 

@@ -47,6 +47,31 @@ public record Footprint(List<PathPattern> sources, List<PathPattern> targets) {
         List.copyOf(targets));
   }
 
+  /**
+   * Returns ordinary patterns that include all series that a statement can read or write. They
+   * cover whole devices, because a name can be the alias of any series of its device.
+   */
+  public static List<PathPattern> bounds(SelectInto statement) throws StatusException {
+    return Stream.concat(
+            Paths.of(statement.query()).stream(),
+            of(statement).targets.stream().map(Footprint::quoted))
+        .map(path -> path.lastNode().equals(ANY_NODES) ? path : path.sibling("*"))
+        .distinct()
+        .toList();
+  }
+
+  /** Reverses {@link #unquoted}, with a wildcard for each node that cannot be restored. */
+  private static PathPattern quoted(PathPattern path) {
+    return PathPattern.of(path.nodes().stream().map(Footprint::quoted).toList());
+  }
+
+  private static String quoted(String node) {
+    if (PathPattern.plain(node) || node.equals(ANY_NODES)) {
+      return node;
+    }
+    return node.contains("*") || node.contains("?") ? "*" : "`" + node + "`";
+  }
+
   /** Removes back-quotes, and replaces the characters that would need them to separate nodes. */
   public static PathPattern unquoted(PathPattern path) {
     return PathPattern.of(

@@ -91,12 +91,21 @@ final class OrderPlanner {
             .takeExcess(id)
             .map(
                 excess ->
-                    UnsentDropPlan.of(planned, store.image(), settledIndex, excess, beforeMs));
+                    UnsentDropPlan.of(
+                        planned,
+                        store.image(),
+                        settledIndex,
+                        excess,
+                        expiry
+                            .map(one -> one.firstUndroppableTime(planned))
+                            .orElse(Long.MIN_VALUE)));
     if (drop.isPresent()) {
       return Optional.of(dropOrder(drop.get(), store.durable()));
     }
     Optional<List<PipeFloor>> floors = tools.floors().of(id);
-    if (floors.isEmpty()) {
+    // A receiver's TTL ends with its pipe, so it must not be combined with the floors after that.
+    if (floors.isEmpty()
+        || !expiry(store).map(DeviceExpiry::ttl).equals(expiry.map(DeviceExpiry::ttl))) {
       return Optional.empty();
     }
     long last = ExpiryPlan.lastUnneeded(planned, floors.get(), settledIndex);

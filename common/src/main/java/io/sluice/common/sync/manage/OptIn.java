@@ -1,0 +1,62 @@
+package io.sluice.common.sync.manage;
+
+import io.sluice.common.path.PathPattern;
+import io.sluice.common.sync.LinkAttributes;
+import io.sluice.common.sync.ManagedKind;
+import io.sluice.common.sync.ManagedSelection;
+import io.sluice.common.sync.PipeSelection;
+import io.sluice.common.sync.SinkAttribute;
+import io.sluice.common.time.TimeRange;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Decides what the receiver of one sink may do at the sender. The sender's DataNodes and
+ * ConfigNodes and the receiver's dry run all use this rule.
+ *
+ * @param sent the selections of the sink's pipes
+ */
+public record OptIn(ManagedSelection selection, Set<ManagedKind> kinds, List<PipeSelection> sent) {
+  /** Returns the opt-in of a sink, if it has a managed selection. */
+  public static Optional<OptIn> of(LinkAttributes sink, List<PipeSelection> sent) {
+    return ManagedSelection.of(sink)
+        .map(
+            selection ->
+                new OptIn(
+                    selection, ManagedKind.listedIn(sink.get(SinkAttribute.MANAGED_KINDS)), sent));
+  }
+
+  /** Returns why a directive that concerns these series is not allowed. */
+  public Optional<String> obstacle(Directive directive, List<PathPattern> paths) {
+    ManagedKind kind = directive.needs().orElse(null);
+    if (kind != null && !kinds.contains(kind)) {
+      return Optional.of(kind.notAllowed());
+    }
+    for (PathPattern path : paths) {
+      if (!selection.includes(path)) {
+        return Optional.of(
+            "%s is outside the sender's managed_selection '%s'. %sAsk for less, or widen that attribute at the sender."
+                .formatted(
+                    path,
+                    selection,
+                    kind == ManagedKind.MQTT_RULES
+                        ? "A rule needs its own path, and the path that its topics have without it. "
+                        : ""));
+      }
+      if (kind == ManagedKind.TTL && !kinds.contains(ManagedKind.TTL_UNSELECTED) && !isSent(path)) {
+        return Optional.of(
+            "The pipe does not select all points of %s, so a TTL would delete their only copy. Select them, or add ttl_unselected to managed_kinds at the sender."
+                .formatted(path));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private boolean isSent(PathPattern path) {
+    return sent.stream()
+        .filter(pipe -> pipe.times().equals(TimeRange.ALL))
+        .flatMap(pipe -> pipe.patterns().stream())
+        .anyMatch(selected -> selected.includes(path));
+  }
+}

@@ -1,0 +1,64 @@
+package io.sluice.common.sync.manage;
+
+import io.sluice.common.path.PathPattern;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * MQTT rules, TTLs or continuous queries that a sender has accepted from a receiver (ADR 96).
+ *
+ * @param sink the name of the sink that leads to the receiver
+ * @param paths all series on which the setting can act
+ * @param ttlRules as in {@link io.sluice.common.ttl.DatabaseTtl}
+ * @param queries the names of its continuous queries
+ */
+public record ReceivedSetting(
+    String sink,
+    Directive.Setting setting,
+    List<PathPattern> paths,
+    Map<String, Long> ttlRules,
+    List<String> queries) {
+  /** The limit of each list. */
+  public static final int ITEMS_MAX = ManagementBytes.ITEMS_MAX;
+
+  public ReceivedSetting {
+    ttlRules = Collections.unmodifiableMap(new TreeMap<>(ttlRules));
+  }
+
+  public boolean isAllowedBy(OptIn optIn) {
+    return optIn.obstacle(setting, paths).isEmpty();
+  }
+
+  /** Writes the fields that {@code docs/formats/confignode-records.md} describes. */
+  public void write(DataOutput out) throws IOException {
+    out.writeUTF(sink);
+    ManagementBytes.write(out, setting);
+    ManagementBytes.writeTexts(out, paths.stream().map(PathPattern::toString).toList());
+    out.writeInt(ttlRules.size());
+    for (Map.Entry<String, Long> rule : ttlRules.entrySet()) {
+      out.writeUTF(rule.getKey());
+      out.writeLong(rule.getValue());
+    }
+    ManagementBytes.writeTexts(out, queries);
+  }
+
+  public static ReceivedSetting read(DataInput in) throws IOException {
+    String sink = in.readUTF();
+    if (!(ManagementBytes.readDirective(in) instanceof Directive.Setting setting)) {
+      throw new IOException("a received setting contains a request");
+    }
+    return new ReceivedSetting(
+        sink,
+        setting,
+        ManagementBytes.readList(in, next -> PathPattern.parse(next.readUTF())),
+        ManagementBytes.readList(in, next -> Map.entry(next.readUTF(), next.readLong())).stream()
+            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)),
+        ManagementBytes.readList(in, DataInput::readUTF));
+  }
+}

@@ -1,0 +1,49 @@
+package io.sluice.common.ttl;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/** A cluster's own TTL rules, overlaid with those of its receiver (ADR 96). Immutable. */
+public final class TtlRules {
+  private static final long NONE = -1;
+
+  private final NavigableMap<String, Long> own;
+  private final NavigableMap<String, Long> received;
+  private final NavigableMap<String, Long> all;
+
+  /** The received rules, and the own ones with INF, which protect a database from those above. */
+  private final NavigableMap<String, Long> forDatabases;
+
+  /** Null stands for no rules, as in a Thrift struct. */
+  public TtlRules(Map<String, Long> own, Map<String, Long> received) {
+    this.own = own == null ? new TreeMap<>() : new TreeMap<>(own);
+    this.received = received == null ? new TreeMap<>() : new TreeMap<>(received);
+    all = new TreeMap<>(this.own);
+    all.putAll(this.received);
+    forDatabases = new TreeMap<>(this.own);
+    forDatabases.values().removeIf(ttlMs -> ttlMs != DatabaseTtl.FOREVER);
+    forDatabases.putAll(this.received);
+  }
+
+  /** Returns the rules that are in force. */
+  public Map<String, Long> all() {
+    return Collections.unmodifiableMap(all);
+  }
+
+  /** Returns the TTLs that are in force in a database whose own TTL is {@code ownMs}. */
+  public DatabaseTtl of(String database, long ownMs) {
+    boolean replaced =
+        !received.isEmpty() && DatabaseTtl.nearest(database + ".", 0, received, NONE) != NONE;
+    return new DatabaseTtl(
+        database,
+        replaced ? DatabaseTtl.nearest(database + ".", 0, forDatabases, ownMs) : ownMs,
+        all);
+  }
+
+  /** Returns the TTLs that a database would have without the receiver. */
+  public DatabaseTtl ownOf(String database, long ownMs) {
+    return new DatabaseTtl(database, ownMs, own);
+  }
+}

@@ -1,0 +1,119 @@
+package io.sluice.datanode.management;
+
+import io.sluice.common.path.PathPattern;
+import io.sluice.common.rpc.PipeInfo;
+import io.sluice.common.rpc.ReceivedQuery;
+import io.sluice.common.status.StatusCode;
+import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.ManagedKind;
+import io.sluice.common.sync.ManagedSelection;
+import io.sluice.common.sync.PipeSelection;
+import io.sluice.common.sync.manage.AnswerTable;
+import io.sluice.common.sync.manage.Directive;
+import io.sluice.common.sync.manage.ManagementBytes;
+import io.sluice.common.sync.manage.OptIn;
+import io.sluice.common.sync.manage.Outcome;
+import io.sluice.common.sync.manage.ReceivedSetting;
+import io.sluice.datanode.catalog.CatalogCache;
+import io.sluice.datanode.catalog.CatalogIndex;
+import io.sluice.datanode.continuous.ContinuousQueryStatements;
+import io.sluice.datanode.membership.ConfigNodeClient;
+import io.sluice.datanode.membership.RemoteFailure;
+import io.sluice.datanode.pipe.fetch.HistoryUpload;
+import io.sluice.datanode.statement.StatementContext;
+import io.sluice.datanode.statement.management.ParsedSetting;
+import io.sluice.datanode.statement.management.SettingParser;
+import io.sluice.datanode.statement.pipe.DirectedPipes;
+import io.sluice.datanode.statement.pipe.ManagedSettings;
+import io.sluice.datanode.task.TaskProgress;
+import io.sluice.sql.statement.ContinuousQueryStatement;
+import java.nio.ByteBuffer;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Checks a receiver's directives against the opt-in, and carries them out. Thread-safe. */
+public record DirectiveExecutor(
+    DirectedPipes pipes,
+    SettingParser parser,
+    ContinuousQueryStatements queries,
+    Inspections inspections,
+    ConfigNodeClient configNode,
+    CatalogCache catalog) {
+  /** The end of a request. Only an inspection has an answer. */
+  record Result(Outcome outcome, Optional<AnswerTable> answer) {}
+
+  /** Applies settings, after all of them have passed their checks. Idempotent. */
+  void apply(PipeInfo known, UUID receiver, List<Directive.Setting> settings)
+      throws StatusException {
+    PipeInfo pipe = pipes.current(known);
+    OptIn optIn = optIn(pipe);
+    List<ParsedSetting> parsed = parser.parse(settings);
+    rejectIf(ParsedSetting.obstacle(parsed, optIn));
+    List<ByteBuffer> accepted =
+        parsed.stream()
+            .filter(one -> one.setting().needs().isPresent())
+            .map(
+                one -> ManagementBytes.encode(one.receivedThrough(pipe.getSink().getName())::write))
+            .toList();
+    List<ReceivedQuery> prepared = prepare(pipe, optIn, parsed);
+
+    pipes.apply(pipe, receiver, settings.stream().filter(one -> one.needs().isEmpty()).toList());
+    if (!accepted.isEmpty()) {
+      RemoteFailure.check(configNode.call(node -> node.acceptSettings(accepted, prepared)));
+    }
+    catalog.refresh();
+  }
+
+  private List<ReceivedQuery> prepare(PipeInfo pipe, OptIn optIn, List<ParsedSetting> parsed)
+      throws StatusException {
+    List<ContinuousQueryStatement.Create> wanted =
+        parsed.stream().flatMap(one -> one.queries().stream()).toList();
+    List<String> former =
+        received(pipe, ManagedKind.CONTINUOUS_QUERIES)
+            .map(ReceivedSetting::queries)
+            .orElse(List.of());
+    return wanted.isEmpty()
+        ? List.of()
+        : queries.prepare(wanted, former, optIn.selection(), asRoot());
+  }
+
+  /** Returns the setting of a kind that a pipe's receiver has in force. */
+  Optional<ReceivedSetting> received(PipeInfo pipe, ManagedKind kind) {
+    return catalog
+        .index()
+        .received(kind)
+        .map(CatalogIndex.Received::accepted)
+        .filter(one -> one.sink().equals(pipe.getSink().getName()));
+  }
+
+  Result run(PipeInfo known, Directive.Request request, HistoryUpload upload, TaskProgress progress)
+      throws StatusException {
+    PipeInfo pipe = pipes.current(known);
+    OptIn optIn = optIn(pipe);
+    boolean namesSeries =
+        request.kind() == Directive.Kind.FETCH
+            || !request.selection().patterns().equals(PipeSelection.ALL.patterns());
+    List<PathPattern> series =
+        namesSeries ? request.selection().patterns() : optIn.selection().patterns();
+    rejectIf(optIn.obstacle(request, series));
+    return request.kind().isInspection()
+        ? inspections.answer(request, pipe, new ManagedSelection(series))
+        : new Result(pipes.run(pipe, request, upload, progress), Optional.empty());
+  }
+
+  static StatementContext asRoot() {
+    return new StatementContext("root", ZoneOffset.UTC);
+  }
+
+  private static OptIn optIn(PipeInfo pipe) {
+    return ManagedSettings.optIn(pipe.getSink().getName(), List.of(pipe)).orElseThrow();
+  }
+
+  private static void rejectIf(Optional<String> obstacle) throws StatusException {
+    if (obstacle.isPresent()) {
+      throw new StatusException(StatusCode.PIPESINK_ERROR, obstacle.get());
+    }
+  }
+}

@@ -1,0 +1,139 @@
+package io.sluice.datanode.management;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.sluice.common.net.LogText;
+import io.sluice.common.path.PathPattern;
+import io.sluice.common.path.PatternSet;
+import io.sluice.common.rpc.PipeInfo;
+import io.sluice.common.status.StatusCode;
+import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.ManagedKind;
+import io.sluice.common.sync.ManagedSelection;
+import io.sluice.common.sync.StoredSeries;
+import io.sluice.common.sync.manage.AnswerTable;
+import io.sluice.common.sync.manage.Directive;
+import io.sluice.common.sync.manage.Outcome;
+import io.sluice.datanode.request.SeriesRequest;
+import io.sluice.datanode.result.ResultColumn;
+import io.sluice.datanode.result.StatementResult;
+import io.sluice.datanode.routing.ClusterRegions;
+import io.sluice.datanode.routing.RegionAccess;
+import io.sluice.datanode.statement.StatementExecutor;
+import io.sluice.sql.statement.PipeStatement;
+import io.sluice.sql.statement.Slice;
+import io.sluice.storage.point.SeriesInfo;
+import io.sluice.storage.read.RowBlocks;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.apache.tsfile.read.common.block.TsBlock;
+import org.apache.tsfile.utils.Binary;
+
+/** Answers INSPECT SENDERS. {@code logs} is the directory of this node's log files. Thread-safe. */
+public record Inspections(StatementExecutor statements, ClusterRegions regions, Path logs) {
+  private static final int VALUE_CHARS_MAX = 100;
+
+  DirectiveExecutor.Result answer(
+      Directive.Request request, PipeInfo pipe, ManagedSelection visible) throws StatusException {
+    boolean isLog = request.needs().orElseThrow() == ManagedKind.LOG;
+    AnswerTable all =
+        switch (request.kind()) {
+          case SERIES -> series(visible);
+          case PIPE_DETAILS -> details(pipe);
+          case SYNC_LOG -> new LogTail(visible).of(logs.resolve("sync.log"));
+          default -> new LogTail(visible).of(logs.resolve("node.log"));
+        };
+    AnswerTable sent = all.bounded(isLog);
+    String summary =
+        sent.rows().size() < all.rows().size()
+            ? "%d rows. Further rows exceed the limit of an answer."
+            : "%d rows";
+    return new DirectiveExecutor.Result(
+        Outcome.of(request, Outcome.State.DONE, summary.formatted(sent.rows().size())),
+        Optional.of(sent));
+  }
+
+  private AnswerTable details(PipeInfo pipe) throws StatusException {
+    return table(
+        statements.execute(
+            new PipeStatement.Details(pipe.getName(), List.of(), new Slice(0, 0)),
+            DirectiveExecutor.asRoot()));
+  }
+
+  private AnswerTable series(ManagedSelection visible) throws StatusException {
+    var matching = new PatternSet(visible.patterns());
+    NavigableMap<String, StoredSeries> first = new TreeMap<>();
+    for (String database : regions.databasesOf(visible.patterns())) {
+      for (RegionAccess region : regions.regions(database)) {
+        // The request also finds series by alias, which a selection does not match.
+        region.ask(new SeriesRequest(visible.patterns())).stream()
+            .map(SeriesInfo::stored)
+            .filter(one -> matching.matches(one.path()))
+            .forEach(one -> first.put(one.path(), one));
+        while (first.size() > AnswerTable.ROWS_MAX + 1) {
+          first.pollLastEntry();
+        }
+      }
+    }
+    if (first.isEmpty()) {
+      throw new StatusException(
+          StatusCode.PIPE_ERROR,
+          "No series matches %s. Use the sender's own paths, without its prefix."
+              .formatted(visible));
+    }
+    List<List<String>> rows = new ArrayList<>();
+    for (StoredSeries series : first.values()) {
+      rows.add(withLastPoint(series));
+    }
+    return new AnswerTable(List.of("Timeseries", "DataType", "LastTime", "LastValue"), rows);
+  }
+
+  private List<String> withLastPoint(StoredSeries series) throws StatusException {
+    List<String> nodes =
+        PathPattern.split(series.path()).stream()
+            .skip(1)
+            .map(node -> node.startsWith("`") ? node : "`" + node + "`")
+            .toList();
+    String sql =
+        "SELECT LAST "
+            + nodes.get(nodes.size() - 1)
+            + " FROM root."
+            + String.join(".", nodes.subList(0, nodes.size() - 1));
+    try (RowBlocks blocks =
+        ((StatementResult.Rows) statements.execute(sql, DirectiveExecutor.asRoot())).blocks()) {
+      TsBlock last = blocks.next();
+      return List.of(
+          series.path(),
+          series.type().name(),
+          last == null ? "" : regions.precision().instant(last.getTimeByIndex(0)).toString(),
+          last == null ? "" : LogText.sanitize(cell(last, 1, 0), VALUE_CHARS_MAX));
+    }
+  }
+
+  private static AnswerTable table(StatementResult result) throws StatusException {
+    var shown = (StatementResult.Rows) result;
+    List<List<String>> rows = new ArrayList<>();
+    try (RowBlocks blocks = shown.blocks()) {
+      for (TsBlock block = blocks.next(); block != null; block = blocks.next()) {
+        for (int row = 0; row < block.getPositionCount(); row++) {
+          rows.add(cells(shown.columns(), block, row));
+        }
+      }
+    }
+    return new AnswerTable(shown.columns().stream().map(ResultColumn::name).toList(), rows);
+  }
+
+  private static List<String> cells(List<ResultColumn> columns, TsBlock block, int row) {
+    return columns.stream().map(column -> cell(block, column.block(), row)).toList();
+  }
+
+  private static String cell(TsBlock block, int column, int row) {
+    Object value =
+        block.getColumn(column).isNull(row) ? "" : block.getColumn(column).getObject(row);
+    return value instanceof Binary text ? text.getStringValue(UTF_8) : value.toString();
+  }
+}

@@ -1,0 +1,149 @@
+/** @file Shows and changes the MQTT rules, TTLs and continuous queries of edges. */
+import { may } from "../app/access.js";
+import { selectRows } from "../app/api.js";
+import { quoteText } from "../sql/quote.js";
+import { snippet } from "../sql/snippet.js";
+import { button, field, section } from "../ui/controls.js";
+import { openForm, showMessage } from "../ui/dialog.js";
+import { h } from "../ui/dom.js";
+import { errorNotice } from "../ui/states.js";
+import { dryRun } from "./dry-run.js";
+import { allows, reportedBy } from "./reported.js";
+import { edgeTarget } from "./target.js";
+
+/**
+ * @typedef {import("./senders.js").Sender} Sender
+ * @typedef {{name: string, label: string, example: string, hint: string}} Kind
+ */
+
+/** @type {Kind[]} */
+const KINDS = [
+  {
+    name: "mqtt_rules",
+    label: "MQTT rules",
+    example: "[plant/+/tags]\npath = root.plant.{2}.{tag}\nvalue_keys = value",
+    hint: "These rules apply before those of the edge.",
+  },
+  {
+    name: "ttl",
+    label: "TTLs",
+    example: "root.plant.** 7d\nroot.summary.** 365d",
+    hint: "Older points are deleted at the edge after its pipe has delivered them.",
+  },
+  {
+    name: "continuous_queries",
+    label: "Continuous queries",
+    example:
+      "CREATE CONTINUOUS QUERY means_1m BEGIN\n  SELECT avg(**) INTO root.summary.::(::) FROM root.plant GROUP BY (1m)\nEND;",
+    hint: "A query that you leave out is dropped.",
+  },
+];
+
+const mayConfigure = () => may("CREATE_PIPE", "MAINTAIN");
+
+/**
+ * @param {Sender} sender a managed edge
+ * @param {() => Promise<void>} onChanged
+ */
+export function configurationCard(sender, onChanged) {
+  const reported = reportedBy(sender);
+  /** @param {Kind} kind */
+  const row = (kind) => {
+    const allowed = allows(sender, kind.name);
+    const value = reported.get(kind.name);
+    return [
+      h("span", { class: "muted" }, kind.label),
+      value
+        ? h("code", {}, value)
+        : h("span", { class: "muted" }, allowed ? "Not set from here" : "Not allowed by the edge"),
+      h(
+        "span",
+        { "data-kind": kind.name },
+        allowed && mayConfigure() && button("Edit", () => editStored(kind, sender, onChanged)),
+      ),
+    ];
+  };
+  return section(
+    "Rules and summaries",
+    h("div", { class: "configuration padded" }, KINDS.map(row)),
+    !reported.has("managed_kinds") &&
+      h(
+        "div",
+        { class: "padded" },
+        snippet("ALTER PIPESINK cloud (managed_kinds='all')", "the edge"),
+      ),
+  );
+}
+
+/**
+ * Returns the buttons that change many edges.
+ * @param {() => Promise<void>} onChanged
+ */
+export function configurationButtons(onChanged) {
+  return (
+    mayConfigure() &&
+    KINDS.map((kind) => button(kind.label, () => edit(kind, edgeTarget(null), "", onChanged)))
+  );
+}
+
+/**
+ * Returns the button that changes a stored setting, if it is of one of these kinds.
+ * @param {import("../app/api.js").Row} row of SHOW SENDER SETTINGS
+ * @param {() => Promise<void>} onChanged
+ */
+export function editButton(row, onChanged) {
+  const kind = KINDS.find(({ name }) => name === row.Attribute);
+  return (
+    kind &&
+    !row.Pipe &&
+    mayConfigure() &&
+    button("Edit", () =>
+      edit(kind, edgeTarget(null, row.Senders ?? ""), row.Value ?? "", onChanged),
+    )
+  );
+}
+
+/**
+ * @param {Kind} kind
+ * @param {Sender} sender
+ * @param {() => Promise<void>} onChanged
+ */
+async function editStored(kind, sender, onChanged) {
+  const target = edgeTarget(sender);
+  try {
+    const stored = await selectRows(`SHOW SENDER SETTINGS ${target.quoted()}`);
+    edit(
+      kind,
+      target,
+      stored.findLast((row) => row.Attribute === kind.name)?.Value ?? "",
+      onChanged,
+    );
+  } catch (error) {
+    showMessage(kind.label, errorNotice(error));
+  }
+}
+
+/**
+ * @param {Kind} kind
+ * @param {ReturnType<typeof edgeTarget>} target
+ * @param {string} value
+ * @param {() => Promise<void>} onChanged
+ */
+function edit({ name, label, example, hint }, target, value, onChanged) {
+  const text = h("textarea", { name, rows: 10, placeholder: example, spellcheck: "false" }, value);
+  const statement = () => `ALTER SENDERS ${target.quoted()} SET ${name}=${quoteText(text.value)}`;
+  openForm({
+    title: `${label} of ${target.name}`,
+    content: [
+      target.element,
+      field(
+        label,
+        text,
+        `The text replaces the previous one from this cluster, and an empty text removes it. ${hint}`,
+      ),
+      dryRun(statement),
+    ],
+    action: "Apply",
+    onSubmit: () => target.send(statement(), onChanged),
+  });
+}
