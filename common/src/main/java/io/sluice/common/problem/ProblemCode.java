@@ -54,7 +54,7 @@ public enum ProblemCode {
       Severity.WARNING,
       InCause.NONE,
       30,
-      "Correct and repeat the statement, or withdraw it with ALTER SENDERS ... RESET or STOP SENDER REQUEST."),
+      "Correct and repeat the statement, set the previous value again, or withdraw it with ALTER SENDERS ... RESET or STOP SENDER REQUEST."),
   WEBHOOK_FAILING(
       Origin.OBSERVER,
       Severity.WARNING,
@@ -275,7 +275,7 @@ public enum ProblemCode {
       Severity.WARNING,
       InCause.LABELLED,
       30,
-      "Read LastError in SHOW CONTINUOUS QUERIES, and correct the query or the privileges of its user."),
+      "Read LastError in SHOW CONTINUOUS QUERIES, and correct the query or the privileges of its user. For a query from the cloud, run INSPECT SENDERS name CONTINUOUS_QUERIES."),
   DEFAULT_PASSWORD(
       Origin.CLUSTER, Severity.WARNING, InCause.NONE, 60, "Run ALTER USER root SET PASSWORD."),
   OTHER(

@@ -117,7 +117,9 @@ public enum SinkAttribute {
 
   private String assignment(String text) {
     String name = this == HOST && SinkValues.isIpv4(text) ? IP : key();
-    return name + "=" + (is(Trait.NUMBER) ? text : "'" + text.replace("'", "''") + "'");
+    // Released versions do not escape the user and the trust store.
+    String escaped = is(Trait.FIELD) ? text : text.replace("'", "''");
+    return name + "=" + (is(Trait.NUMBER) ? text : "'" + escaped + "'");
   }
 
   /** Returns the error for an invalid value. */

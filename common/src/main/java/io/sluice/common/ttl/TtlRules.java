@@ -10,21 +10,21 @@ public final class TtlRules {
   private static final long NONE = -1;
 
   private final NavigableMap<String, Long> own;
-  private final NavigableMap<String, Long> received;
+
   private final NavigableMap<String, Long> all;
 
-  /** The received rules, and the own ones with INF, which protect a database from those above. */
+  /** The received rules. An own rule counts as NONE, because its databases have their own TTL. */
   private final NavigableMap<String, Long> forDatabases;
 
   /** Null stands for no rules, as in a Thrift struct. */
   public TtlRules(Map<String, Long> own, Map<String, Long> received) {
     this.own = own == null ? new TreeMap<>() : new TreeMap<>(own);
-    this.received = received == null ? new TreeMap<>() : new TreeMap<>(received);
+    Map<String, Long> overlay = received == null ? Map.of() : received;
     all = new TreeMap<>(this.own);
-    all.putAll(this.received);
+    all.putAll(overlay);
     forDatabases = new TreeMap<>(this.own);
-    forDatabases.values().removeIf(ttlMs -> ttlMs != DatabaseTtl.FOREVER);
-    forDatabases.putAll(this.received);
+    forDatabases.replaceAll((path, ttlMs) -> NONE);
+    forDatabases.putAll(overlay);
   }
 
   /** Returns the rules that are in force. */
@@ -34,12 +34,9 @@ public final class TtlRules {
 
   /** Returns the TTLs that are in force in a database whose own TTL is {@code ownMs}. */
   public DatabaseTtl of(String database, long ownMs) {
-    boolean replaced =
-        !received.isEmpty() && DatabaseTtl.nearest(database + ".", 0, received, NONE) != NONE;
-    return new DatabaseTtl(
-        database,
-        replaced ? DatabaseTtl.nearest(database + ".", 0, forDatabases, ownMs) : ownMs,
-        all);
+    long receivedMs =
+        forDatabases.isEmpty() ? NONE : DatabaseTtl.nearest(database + ".", 0, forDatabases, NONE);
+    return new DatabaseTtl(database, receivedMs == NONE ? ownMs : receivedMs, all);
   }
 
   /** Returns the TTLs that a database would have without the receiver. */

@@ -15,7 +15,7 @@ class TtlRulesTest {
     "root.a, root.a.own.d, 3",
     "root.a, root.a.both.d, 8",
     "root.kept, root.kept.d, 0",
-    "root.b.db, root.b.db.d, 7",
+    "root.b.db, root.b.db.d, 100",
     "root.c, root.c, 9"
   })
   void theNearestRuleAppliesAndTheReceiversWinsATie(String database, String device, long ttlMs) {

@@ -100,14 +100,11 @@ record ManagedSender(
   /** Lists the failed settings, and the latest request if it has failed or found differences. */
   String failures() {
     if (!history.isManaged()) {
-      return open().anyMatch(one -> one instanceof Directive.Setting || one.needs().isEmpty())
-          ? whyNotManaged()
-          : "";
+      return open().anyMatch(one -> !one.isInspection()) ? whyNotManaged() : "";
     }
     Optional<Directive> latestRequest =
         directives.stream()
-            .filter(
-                one -> one instanceof Directive.Request request && !request.kind().isInspection())
+            .filter(one -> one instanceof Directive.Request && !one.isInspection())
             .reduce((a, b) -> b);
     Map<String, List<String>> byCause = new LinkedHashMap<>();
     for (Directive directive : directives) {

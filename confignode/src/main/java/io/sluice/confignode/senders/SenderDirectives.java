@@ -92,17 +92,13 @@ final class SenderDirectives {
   /** An answer that nobody has asked for must not displace others. */
   private void keepAnswers(Sender row, Map<Long, ByteBuffer> reported) {
     for (Directive directive : index().of(row)) {
-      if (isInspection(directive) && reported.containsKey(directive.id())) {
+      if (directive.isInspection() && reported.containsKey(directive.id())) {
         // The buffer shares its array with the whole report.
         answers.put(
             new AnswerKey(row.key(), directive.id()),
             TBaseHelper.copyBinary(reported.get(directive.id())));
       }
     }
-  }
-
-  private static boolean isInspection(Directive directive) {
-    return directive instanceof Directive.Request request && request.kind().isInspection();
   }
 
   /** Gives the directives of a statement their ID, and returns the command that stores them. */
@@ -113,7 +109,7 @@ final class SenderDirectives {
           StatusCode.PIPE_ERROR,
           "No sender matches %s. Use a Name or a ClusterId from SHOW SENDERS.".formatted(scope));
     }
-    if (isInspection(directives.get(0))) {
+    if (directives.get(0).isInspection()) {
       checkInspection(scope, directives);
     }
     lastId = Math.max(Math.max(lastId, index().lastId()) + 1, nowMs);

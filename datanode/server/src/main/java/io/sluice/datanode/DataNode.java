@@ -249,7 +249,7 @@ public final class DataNode implements AutoCloseable {
             regions.expiry,
             cluster.catalog::confirmedMsAgo,
             ttl ->
-                ManagedSettings.optIn(ttl.sink(), pipes.pipes())
+                ManagedSettings.optIn(ttl.sink(), pipes.settledPipes())
                     .filter(ttl::isAllowedBy)
                     .isPresent());
     host.expireBy(expiry);

@@ -106,8 +106,18 @@ class RemoteConfigurationIT {
         .doesNotContain("'77'");
     assertThat(edgeColumn("SHOW CQS", "Query")).containsExactly(SUMS);
     assertThatThrownBy(() -> atEdge("DROP CQ sums")).hasMessageContaining("manages it");
+    assertThatThrownBy(() -> cloud.run("ALTER SENDERS site1 RESET continuous_queries"))
+        .hasMessageContaining("has also set linger_ms, mqtt_rules");
+    cloud.run("ALTER SENDERS site1 RESET continuous_queries, linger_ms, mqtt_rules");
     cloud.run(
-        "ALTER SENDERS site1 RESET linger_ms",
+        "ALTER SENDERS site1 SET continuous_queries='"
+            + SUMS.replace("sum(v)", "summ(absent)")
+            + "'");
+    awaitSender("Failures", "no function summ");
+    cloud.run("ALTER SENDERS site1 SET ttl='root.plant.d.v INF'");
+    awaitSender("Failures", "is a series");
+    cloud.run(
+        "ALTER SENDERS site1 RESET ttl",
         "ALTER SENDERS '*' SET " + RULES + ", continuous_queries='" + SUMS + "'");
     cloud.awaitColumn("SHOW SENDERS WHERE Pending IS NULL AND Failures IS NULL", "Name", "site1");
   }
@@ -135,6 +145,7 @@ class RemoteConfigurationIT {
     assertThatThrownBy(() -> inspect("SERIES root.recipe.**", "Timeseries"))
         .hasMessageContaining("is outside");
     assertThat(cloud.column("SHOW SENDERS", "Failures")).containsExactly("null");
+    assertThat(inspect("CONTINUOUS_QUERIES", "State")).containsExactly("ACTIVE");
     assertThat(inspect("PIPE_DETAILS", "Status")).containsOnly("RUNNING");
     assertThat(inspect("SYNC_LOG", "Line"))
         .anyMatch(line -> line.contains("INSPECT SERIES"))
@@ -169,13 +180,20 @@ class RemoteConfigurationIT {
   }
 
   private void aNarrowerOptInRemovesWhatItNoLongerAllows() throws Exception {
-    cloud.run("ALTER SENDERS '*' SET selection='root.summary.**'");
-    awaitSender("Failures", "would delete their only copy");
+    String narrowing = "ALTER SENDERS '*' SET selection='root.summary.**'";
+    assertThat(cloud.column("EXPLAIN " + narrowing, "Effect")).containsExactly("REJECTED");
+    cloud.run(narrowing);
+    awaitSender("Failures", "needs another ttl");
+    assertThat(received()).contains("ttl");
+    atEdge("ALTER PIPE to_cloud FROM (SELECT ** FROM root.summary)");
+    awaitSender("Failures", "1s': The pipe does not select");
     assertThat(edgeColumn("SHOW DATABASES", "TTL")).containsOnly("null");
 
     atEdge("ALTER PIPESINK cloud (managed_kinds='mqtt_rules, ttl_unselected')");
     assertThat(edgeColumn("SHOW CQS", "Query")).isEmpty();
     NodeStatements.eventually(() -> assertThat(received()).containsExactly("mqtt_rules", "ttl"));
+    atEdge("DROP PIPE to_cloud");
+    assertThat(received()).containsExactly("mqtt_rules");
     atEdge("ALTER PIPESINK cloud (managed_selection='root.summary.**')");
     assertThat(received()).isEmpty();
   }

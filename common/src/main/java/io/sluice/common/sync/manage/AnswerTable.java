@@ -77,7 +77,8 @@ public record AnswerTable(List<String> columns, List<List<String>> rows) {
       for (int left = in.readUnsignedShort(); left > 0; left--) {
         rows.add(ManagementBytes.readList(in, DataInput::readUTF));
       }
-      if (columns.size() > COLUMNS_MAX
+      if (columns.isEmpty()
+          || columns.size() > COLUMNS_MAX
           || rows.size() > ROWS_MAX
           || rows.stream().anyMatch(row -> row.size() != columns.size())) {
         throw new IOException("its rows or columns are invalid");

@@ -32,6 +32,11 @@ public sealed interface Directive {
   /** Returns what the sender must allow in addition to its managed selection. */
   Optional<ManagedKind> needs();
 
+  /** Returns whether the sender answers with an {@link AnswerTable}. */
+  default boolean isInspection() {
+    return this instanceof Request request && request.kind().isInspection();
+  }
+
   /** A value for the pipe's selection, an attribute of its sink, or a {@link ManagedKind}. */
   record Setting(long id, String user, String attribute, String value) implements Directive {
     public static final String SELECTION = "selection";
@@ -119,7 +124,8 @@ public sealed interface Directive {
     SERIES(4, ManagedKind.SERIES),
     PIPE_DETAILS(5, ManagedKind.PIPE_DETAILS),
     NODE_LOG(6, ManagedKind.LOG),
-    SYNC_LOG(7, ManagedKind.LOG);
+    SYNC_LOG(7, ManagedKind.LOG),
+    CONTINUOUS_QUERIES(8, ManagedKind.CONTINUOUS_QUERIES);
 
     final int code;
     private final ManagedKind inspected;

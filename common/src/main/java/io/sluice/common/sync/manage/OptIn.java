@@ -33,6 +33,9 @@ public record OptIn(ManagedSelection selection, Set<ManagedKind> kinds, List<Pip
     if (kind != null && !kinds.contains(kind)) {
       return Optional.of(kind.notAllowed());
     }
+    if (kind == ManagedKind.TTL && sent.isEmpty()) {
+      return Optional.of("The sink has no pipe.");
+    }
     for (PathPattern path : paths) {
       if (!selection.includes(path)) {
         return Optional.of(

@@ -3,11 +3,14 @@ package io.sluice.common.sync.manage;
 /**
  * What has become of a directive at its sender.
  *
- * @param attribute of a setting; empty for a request
+ * @param attribute of a setting, {@link #INSPECTION}, or empty for another request
  * @param message the cause of a failure, or the result of a request
  */
 public record Outcome(long id, String attribute, State state, String message) {
   private static final int MESSAGE_CHARS_MAX = 500;
+
+  /** Inspections are counted separately, so that they do not displace the result of a repair. */
+  static final String INSPECTION = "?";
 
   /** The codes are stored and sent. */
   public enum State {
@@ -32,12 +35,18 @@ public record Outcome(long id, String attribute, State state, String message) {
 
   /** Returns an outcome of this directive. */
   public static Outcome of(Directive directive, State state, String message) {
-    String attribute = directive instanceof Directive.Setting setting ? setting.attribute() : "";
-    return new Outcome(directive.id(), attribute, state, message);
+    return new Outcome(directive.id(), attributeOf(directive), state, message);
+  }
+
+  static String attributeOf(Directive directive) {
+    if (directive instanceof Directive.Setting setting) {
+      return setting.attribute();
+    }
+    return directive.isInspection() ? INSPECTION : "";
   }
 
   /** Returns whether this is the outcome of a request. */
   public boolean isRequest() {
-    return attribute.isEmpty();
+    return attribute.isEmpty() || attribute.equals(INSPECTION);
   }
 }

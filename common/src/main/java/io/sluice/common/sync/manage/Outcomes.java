@@ -2,8 +2,10 @@ package io.sluice.common.sync.manage;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -22,12 +24,14 @@ public record Outcomes(List<Outcome> all) {
   public Outcomes {
     Set<String> attributes = new HashSet<>();
     Set<Long> requests = new HashSet<>();
+    Map<String, Integer> counts = new HashMap<>();
     List<Outcome> kept = new ArrayList<>();
     Comparator<Outcome> newestFirst =
         Comparator.comparingLong(Outcome::id).reversed().thenComparing(Outcome::attribute);
     for (Outcome outcome : all.stream().sorted(newestFirst).toList()) {
       if (outcome.isRequest()
-          ? requests.size() < REQUESTS_MAX && requests.add(outcome.id())
+          ? requests.add(outcome.id())
+              && counts.merge(outcome.attribute(), 1, Integer::sum) <= REQUESTS_MAX
           : attributes.size() < SenderStatus.SETTINGS_MAX && attributes.add(outcome.attribute())) {
         kept.add(outcome);
       }
@@ -52,6 +56,14 @@ public record Outcomes(List<Outcome> all) {
             .filter(one -> one.isRequest() && one.id() <= lastId)
             .filter(one -> one.state() != Outcome.State.RUNNING);
     return new Outcomes(Stream.concat(ended, all.stream()).toList());
+  }
+
+  /**
+   * Returns those that a sender stores. A restart loses answers, so it repeats open inspections.
+   */
+  public Outcomes durable() {
+    return new Outcomes(
+        all.stream().filter(one -> !one.attribute().equals(Outcome.INSPECTION)).toList());
   }
 
   /** Forgets that an attribute was applied, which makes its setting open again. */
@@ -82,7 +94,13 @@ public record Outcomes(List<Outcome> all) {
     if (latest.isPresent()) {
       return latest.get().state() == Outcome.State.RUNNING;
     }
-    long later = all.stream().filter(one -> one.isRequest() && one.id() > directive.id()).count();
+    long later =
+        all.stream()
+            .filter(
+                one ->
+                    one.attribute().equals(Outcome.attributeOf(directive))
+                        && one.id() > directive.id())
+            .count();
     return later < REQUESTS_MAX;
   }
 

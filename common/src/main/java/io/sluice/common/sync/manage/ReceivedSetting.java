@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -33,6 +34,15 @@ public record ReceivedSetting(
 
   public boolean isAllowedBy(OptIn optIn) {
     return optIn.obstacle(setting, paths).isEmpty();
+  }
+
+  /** Returns why the receiver of a sink cannot replace this setting. */
+  public Optional<String> obstacleFor(String otherSink) {
+    return sink.equals(otherSink)
+        ? Optional.empty()
+        : Optional.of(
+            "The receiver of the sink %s has set %s. Remove that kind from its managed_kinds first."
+                .formatted(sink, setting.attribute()));
   }
 
   /** Writes the fields that {@code docs/formats/confignode-records.md} describes. */

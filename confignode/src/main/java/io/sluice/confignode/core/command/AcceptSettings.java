@@ -58,11 +58,10 @@ public record AcceptSettings(List<ReceivedSetting> settings, List<Query> queries
       throw new StatusException(
           StatusCode.PIPESINK_ERROR, "The sender no longer allows this setting.");
     }
-    if (before != null && !before.sink().equals(next.sink())) {
-      throw new StatusException(
-          StatusCode.PIPESINK_ERROR,
-          "The receiver of the sink %s has set %s. Remove that kind from its managed_kinds first."
-              .formatted(before.sink(), next.setting().attribute()));
+    Optional<String> obstacle =
+        Optional.ofNullable(before).flatMap(one -> one.obstacleFor(next.sink()));
+    if (obstacle.isPresent()) {
+      throw new StatusException(StatusCode.PIPESINK_ERROR, obstacle.get());
     }
   }
 

@@ -14,8 +14,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Commands about the management of senders (ADR 80). */
@@ -89,7 +91,31 @@ public sealed interface ManagementCommand extends Command {
             "No such setting is stored for %s. Use a pattern that SHOW SENDER SETTINGS lists."
                 .formatted(scope));
       }
+      requireWholeStatements(image);
       return records;
+    }
+
+    /** Without its invalid part, the rest of a rejected statement would take effect. */
+    private void requireWholeStatements(ClusterImage image) throws StatusException {
+      Set<Long> statements =
+          settings(image, scope::includes, attributes::contains)
+              .map(StoredDirective::directive)
+              .filter(one -> one.needs().isPresent())
+              .map(Directive::id)
+              .collect(Collectors.toSet());
+      List<String> rest =
+          ManagementCommand.attributes(
+                  settings(image, scope::includes, name -> !attributes.contains(name))
+                      .map(StoredDirective::directive)
+                      .filter(one -> statements.contains(one.id())))
+              .distinct()
+              .toList();
+      if (!rest.isEmpty()) {
+        throw new StatusException(
+            StatusCode.PIPE_ERROR,
+            "The same statement has also set %s. Reset that too, or first set it again in a statement of its own."
+                .formatted(String.join(", ", rest)));
+      }
     }
   }
 

@@ -2,6 +2,7 @@ package io.sluice.datanode.continuous;
 
 import io.sluice.common.continuous.ResultState;
 import io.sluice.common.feature.Feature;
+import io.sluice.common.net.LogText;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.pipe.PipeScopeConverter;
 import io.sluice.common.rpc.ContinuousQueriesResp;
@@ -18,6 +19,7 @@ import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;
+import io.sluice.datanode.query.FunctionNames;
 import io.sluice.datanode.query.into.Footprint;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.rights.StatementNeeds;
@@ -31,6 +33,8 @@ import io.sluice.storage.region.DeletionEffect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -128,9 +132,13 @@ public final class ContinuousQueryStatements implements ContinuousQueries {
     for (ContinuousQueryStatement.Create create : wanted) {
       String replaced = existing.get(create.name());
       try {
-        if (replaced != null) {
+        if (replaced != null && !former.contains(create.name())) {
           requireWithin(replaced, allowed);
+          LOG.warn(
+              "A receiver asks to replace this continuous query: {}",
+              LogText.sanitize(replaced, replaced.length()));
         }
+        requireFunctions(create);
         check(new NewQuery(create, views.everything(), planned, context));
       } catch (StatusException e) {
         throw new StatusException(e.code(), "Query " + create.name() + ": " + e.getMessage(), e);
@@ -139,6 +147,16 @@ public final class ContinuousQueryStatements implements ContinuousQueries {
           new ReceivedQuery(info(create, context), create.boundaryMs()).setReplaces(replaced));
     }
     return prepared;
+  }
+
+  private void requireFunctions(ContinuousQueryStatement.Create create) throws StatusException {
+    Map<String, String> udfs =
+        Objects.requireNonNullElse(regions.catalog().getFunctions(), Map.of());
+    Optional<String> unknown = FunctionNames.firstUnknown(create.query().query(), udfs.keySet());
+    if (unknown.isPresent()) {
+      throw new StatusException(
+          StatusCode.SEMANTIC_ERROR, "The sender has no function " + unknown.get() + ".");
+    }
   }
 
   private void requireWithin(String statement, ManagedSelection allowed) throws StatusException {

@@ -68,7 +68,7 @@ record AgendasFile(Path file) {
               ManagementBytes.encode(
                   out -> {
                     ManagementBytes.write(out, agenda.settings());
-                    ManagementBytes.write(out, agenda.outcomes());
+                    ManagementBytes.write(out, agenda.outcomes().durable());
                   });
           text.append(pipe + " " + agenda.receiver() + " ")
               .append(StandardCharsets.US_ASCII.decode(Base64.getEncoder().encode(bytes)))

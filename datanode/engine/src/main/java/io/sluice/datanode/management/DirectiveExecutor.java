@@ -32,6 +32,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** Checks a receiver's directives against the opt-in, and carries them out. Thread-safe. */
 public record DirectiveExecutor(
@@ -45,12 +46,17 @@ public record DirectiveExecutor(
   record Result(Outcome outcome, Optional<AnswerTable> answer) {}
 
   /** Applies settings, after all of them have passed their checks. Idempotent. */
-  void apply(PipeInfo known, UUID receiver, List<Directive.Setting> settings)
+  void apply(
+      PipeInfo known, List<PipeInfo> allPipes, UUID receiver, List<Directive.Setting> settings)
       throws StatusException {
     PipeInfo pipe = pipes.current(known);
-    OptIn optIn = optIn(pipe);
+    OptIn optIn = optIn(pipe, allPipes);
+    catalog.refresh();
     List<ParsedSetting> parsed = parser.parse(settings);
-    rejectIf(ParsedSetting.obstacle(parsed, optIn));
+    rejectIf(ParsedSetting.obstacle(parsed, optIn, received(pipe, ManagedKind.TTL)));
+    for (ParsedSetting one : parsed) {
+      checkAgainstCluster(pipe, one);
+    }
     List<ByteBuffer> accepted =
         parsed.stream()
             .filter(one -> one.setting().needs().isPresent())
@@ -66,17 +72,32 @@ public record DirectiveExecutor(
     catalog.refresh();
   }
 
+  private void checkAgainstCluster(PipeInfo pipe, ParsedSetting parsed) throws StatusException {
+    rejectIf(
+        parsed
+            .setting()
+            .needs()
+            .flatMap(catalog.index()::received)
+            .flatMap(present -> present.accepted().obstacleFor(pipe.getSink().getName())));
+    List<PathPattern> devices =
+        parsed.ttlRules().keySet().stream()
+            .map(PathPattern::parse)
+            .filter(path -> !path.hasWildcard())
+            .toList();
+    rejectIf(
+        inspections.firstSeries(devices).stream()
+            .findFirst()
+            .map(series -> series.path() + " is a series, but a TTL applies to whole devices."));
+  }
+
   private List<ReceivedQuery> prepare(PipeInfo pipe, OptIn optIn, List<ParsedSetting> parsed)
       throws StatusException {
     List<ContinuousQueryStatement.Create> wanted =
         parsed.stream().flatMap(one -> one.queries().stream()).toList();
-    List<String> former =
-        received(pipe, ManagedKind.CONTINUOUS_QUERIES)
-            .map(ReceivedSetting::queries)
-            .orElse(List.of());
+
     return wanted.isEmpty()
         ? List.of()
-        : queries.prepare(wanted, former, optIn.selection(), asRoot());
+        : queries.prepare(wanted, queryNames(pipe), optIn.selection(), asRoot());
   }
 
   /** Returns the setting of a kind that a pipe's receiver has in force. */
@@ -91,7 +112,7 @@ public record DirectiveExecutor(
   Result run(PipeInfo known, Directive.Request request, HistoryUpload upload, TaskProgress progress)
       throws StatusException {
     PipeInfo pipe = pipes.current(known);
-    OptIn optIn = optIn(pipe);
+    OptIn optIn = optIn(pipe, List.of());
     boolean namesSeries =
         request.kind() == Directive.Kind.FETCH
             || !request.selection().patterns().equals(PipeSelection.ALL.patterns());
@@ -99,16 +120,26 @@ public record DirectiveExecutor(
         namesSeries ? request.selection().patterns() : optIn.selection().patterns();
     rejectIf(optIn.obstacle(request, series));
     return request.kind().isInspection()
-        ? inspections.answer(request, pipe, new ManagedSelection(series))
+        ? inspections.answer(request, pipe, new ManagedSelection(series), queryNames(pipe))
         : new Result(pipes.run(pipe, request, upload, progress), Optional.empty());
+  }
+
+  private List<String> queryNames(PipeInfo pipe) {
+    return received(pipe, ManagedKind.CONTINUOUS_QUERIES)
+        .map(ReceivedSetting::queries)
+        .orElse(List.of());
   }
 
   static StatementContext asRoot() {
     return new StatementContext("root", ZoneOffset.UTC);
   }
 
-  private static OptIn optIn(PipeInfo pipe) {
-    return ManagedSettings.optIn(pipe.getSink().getName(), List.of(pipe)).orElseThrow();
+  private static OptIn optIn(PipeInfo pipe, List<PipeInfo> allPipes) {
+    Stream<PipeInfo> others =
+        allPipes.stream().filter(other -> other.getNumber() != pipe.getNumber());
+    return ManagedSettings.optIn(
+            pipe.getSink().getName(), Stream.concat(Stream.of(pipe), others).toList())
+        .orElseThrow();
   }
 
   private static void rejectIf(Optional<String> obstacle) throws StatusException {

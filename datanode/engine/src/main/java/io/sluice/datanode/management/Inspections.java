@@ -20,6 +20,7 @@ import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.datanode.statement.StatementExecutor;
+import io.sluice.sql.statement.ContinuousQueryStatement;
 import io.sluice.sql.statement.PipeStatement;
 import io.sluice.sql.statement.Slice;
 import io.sluice.storage.point.SeriesInfo;
@@ -38,12 +39,14 @@ public record Inspections(StatementExecutor statements, ClusterRegions regions, 
   private static final int VALUE_CHARS_MAX = 100;
 
   DirectiveExecutor.Result answer(
-      Directive.Request request, PipeInfo pipe, ManagedSelection visible) throws StatusException {
+      Directive.Request request, PipeInfo pipe, ManagedSelection visible, List<String> queries)
+      throws StatusException {
     boolean isLog = request.needs().orElseThrow() == ManagedKind.LOG;
     AnswerTable all =
         switch (request.kind()) {
           case SERIES -> series(visible);
           case PIPE_DETAILS -> details(pipe);
+          case CONTINUOUS_QUERIES -> queries(queries);
           case SYNC_LOG -> new LogTail(visible).of(logs.resolve("sync.log"));
           default -> new LogTail(visible).of(logs.resolve("node.log"));
         };
@@ -64,13 +67,21 @@ public record Inspections(StatementExecutor statements, ClusterRegions regions, 
             DirectiveExecutor.asRoot()));
   }
 
-  private AnswerTable series(ManagedSelection visible) throws StatusException {
-    var matching = new PatternSet(visible.patterns());
+  private AnswerTable queries(List<String> names) throws StatusException {
+    AnswerTable all =
+        table(statements.execute(new ContinuousQueryStatement.Show(), DirectiveExecutor.asRoot()));
+    return new AnswerTable(
+        all.columns(), all.rows().stream().filter(row -> names.contains(row.get(0))).toList());
+  }
+
+  /** Returns the matching series by path, and at most one more than an answer can have. */
+  List<StoredSeries> firstSeries(List<PathPattern> patterns) throws StatusException {
+    var matching = new PatternSet(patterns);
     NavigableMap<String, StoredSeries> first = new TreeMap<>();
-    for (String database : regions.databasesOf(visible.patterns())) {
+    for (String database : regions.databasesOf(patterns)) {
       for (RegionAccess region : regions.regions(database)) {
         // The request also finds series by alias, which a selection does not match.
-        region.ask(new SeriesRequest(visible.patterns())).stream()
+        region.ask(new SeriesRequest(patterns)).stream()
             .map(SeriesInfo::stored)
             .filter(one -> matching.matches(one.path()))
             .forEach(one -> first.put(one.path(), one));
@@ -79,14 +90,19 @@ public record Inspections(StatementExecutor statements, ClusterRegions regions, 
         }
       }
     }
+    return List.copyOf(first.values());
+  }
+
+  private AnswerTable series(ManagedSelection visible) throws StatusException {
+    List<StoredSeries> first = firstSeries(visible.patterns());
     if (first.isEmpty()) {
       throw new StatusException(
           StatusCode.PIPE_ERROR,
-          "No series matches %s. Use the sender's own paths, without its prefix."
+          "No series matches %s. Use the sender's own paths, without its prefix, and add .** to a device."
               .formatted(visible));
     }
     List<List<String>> rows = new ArrayList<>();
-    for (StoredSeries series : first.values()) {
+    for (StoredSeries series : first) {
       rows.add(withLastPoint(series));
     }
     return new AnswerTable(List.of("Timeseries", "DataType", "LastTime", "LastValue"), rows);

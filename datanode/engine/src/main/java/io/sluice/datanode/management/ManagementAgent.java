@@ -157,7 +157,11 @@ public final class ManagementAgent implements PipeManagement, AutoCloseable {
 
   private void apply(PipeInfo pipe, Agenda agenda, List<Directive.Setting> settings) {
     try {
-      ports.directed().apply(pipe, agenda.receiver(), settings);
+      ports.directed().apply(pipe, ports.pipes().pipes(), agenda.receiver(), settings);
+      if (settings.stream().anyMatch(one -> one.attribute().equals(ManagedKind.TTL.key()))) {
+        // The previous TTL may have blocked a selection.
+        agenda.retryNow();
+      }
       for (Directive.Setting setting : settings) {
         agenda.record(Outcome.of(setting, Outcome.State.DONE, ""));
         log(pipe, setting, "applied");

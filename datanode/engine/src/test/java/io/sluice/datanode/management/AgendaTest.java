@@ -123,4 +123,19 @@ class AgendaTest {
     agenda.notInForce(ManagedKind.TTL);
     assertThat(agenda.nextSettings(0)).containsExactly(ttl);
   }
+
+  @Test
+  void inspectionsDisplaceNoOtherResultAndAreRepeatedAfterARestart() {
+    agenda.record(Outcome.of(VERIFY, Outcome.State.DIFFERENT, ""));
+    Directive inspection =
+        new Directive.Request(100, "ann", Directive.Kind.SERIES, PipeSelection.ALL);
+    for (long id = 80; id <= inspection.id(); id++) {
+      agenda.record(Outcome.of(inspection.withId(id), Outcome.State.DONE, ""));
+    }
+    assertThat(agenda.outcomes().of(VERIFY)).isPresent();
+    assertThat(agenda.outcomes().isOpen(request(8))).isTrue();
+    assertThat(agenda.outcomes().isOpen(inspection.withId(80))).isFalse();
+    assertThat(agenda.outcomes().isOpen(inspection)).isFalse();
+    assertThat(agenda.outcomes().durable().isOpen(inspection)).isTrue();
+  }
 }

@@ -201,6 +201,11 @@ public final class PipeService implements AutoCloseable {
     return table.pipes();
   }
 
+  /** Returns pipes whose selections {@link #floors} already reflects. Does not block. */
+  public List<PipeInfo> settledPipes() {
+    return table.settledPipes();
+  }
+
   /** Lets the heartbeats carry the pipes' statuses and their receivers' directives. */
   public void manageBy(PipeManagement management) {
     sender.manageBy(management);

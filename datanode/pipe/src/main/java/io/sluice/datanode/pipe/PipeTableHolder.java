@@ -56,6 +56,7 @@ public final class PipeTableHolder implements PipeControl {
   private final MonotonicClock clock;
 
   private volatile KnownPipes<PipeInfo> known = KnownPipes.none();
+  private volatile List<PipeInfo> settled = List.of();
   private long confirmedAtMs;
   private long heardAtMs;
   private boolean confirmed;
@@ -102,6 +103,7 @@ public final class PipeTableHolder implements PipeControl {
     if (table != null) {
       holder.known = KnownPipes.of(table.getVersion(), PipeConverter.known(table));
       holder.known.allOrders().forEach(holder::command);
+      holder.settled = holder.pipes();
     }
     return holder;
   }
@@ -176,7 +178,9 @@ public final class PipeTableHolder implements PipeControl {
           e);
     }
     known = taken.table();
+    settled = List.of();
     taken.orders().forEach(this::command);
+    settled = pipes();
   }
 
   /**
@@ -266,8 +270,13 @@ public final class PipeTableHolder implements PipeControl {
     return confirmed && clock.nowMs() - confirmedAtMs < COMPLETE_MS_MAX;
   }
 
-  /** Returns the running and stopped pipes. Takes no lock. */
-  List<PipeInfo> pipes() {
+  /** Returns {@link #pipes}, or none while the senders are being changed. Takes no lock. */
+  List<PipeInfo> settledPipes() {
+    return settled;
+  }
+
+  /** Returns the running and stopped pipes. */
+  synchronized List<PipeInfo> pipes() {
     return known.pipes().values().stream()
         .filter(pipe -> pipe.state() != KnownPipe.State.DROPPED)
         .map(KnownPipe::what)

@@ -20,6 +20,26 @@ public record DeviceExpiry(DatabaseTtl ttl, DatabaseTtl own, long nowMs, TimePre
     return Math.min(firstTime(region), new DeviceExpiry(own, nowMs, precision).firstTime(region));
   }
 
+  /**
+   * Returns whether a receiver's TTL could remove history that a pipe has skipped as expired, and
+   * that a longer own TTL has made valid again.
+   */
+  public boolean endangersSkippedHistory(RegionImage region) {
+    if (ttl.equals(own)) {
+      return false;
+    }
+    long ownFirstTime = firstTime(own.longestMs());
+    return region.baselines().values().stream()
+        .filter(baseline -> ownFirstTime < baseline.firstUnexpiredTime())
+        .anyMatch(
+            baseline ->
+                region.files().stream()
+                    .anyMatch(
+                        file ->
+                            file.end() <= baseline.certainIndex()
+                                && file.times().first() < baseline.firstUnexpiredTime()));
+  }
+
   /** Returns the longest TTL among the devices of a region. */
   public long ttlMs(RegionImage region) {
     if (ttl.uniform() || region.schema().isEmpty()) {

@@ -4,6 +4,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;
+import io.sluice.datanode.query.FunctionNames;
 import io.sluice.datanode.query.aggregate.AggregateFunctions;
 import io.sluice.datanode.query.scalar.ScalarFunctions;
 import io.sluice.datanode.query.user.CatalogFunctions;
@@ -40,7 +41,7 @@ final class FunctionStatements {
       return create(create);
     } else if (statement instanceof ClusterStatement.DropFunction drop) {
       String name = drop.name().toUpperCase(Locale.ROOT);
-      if (builtIn(name)) {
+      if (FunctionNames.isBuiltIn(name)) {
         throw refused("Built-in function %s can not be deregistered.".formatted(name));
       }
       RemoteFailure.check(configNode.call(node -> node.dropFunction(name)));
@@ -58,7 +59,7 @@ final class FunctionStatements {
       throw refused(
           "Failed to register UDF %s, because the given function name conflicts with the built-in function name"
               .formatted(create.name()));
-    } else if (builtIn(name)) {
+    } else if (FunctionNames.isBuiltIn(name)) {
       throw refused(
           "Failed to create UDF [%s], the same name UDF has been created".formatted(create.name()));
     } else if (create.withUri()) {
@@ -73,11 +74,6 @@ final class FunctionStatements {
 
   private static StatusException refused(String why) {
     return new StatusException(StatusCode.SEMANTIC_ERROR, why);
-  }
-
-  private static boolean builtIn(String name) {
-    return AggregateFunctions.named(name) != null
-        || ScalarFunctions.all().contains(name.toLowerCase(Locale.ROOT));
   }
 
   private StatementResult table() {

@@ -13,6 +13,9 @@ import java.util.stream.Stream;
 
 /** Builds the result of SHOW SENDER ANSWER. */
 final class AnswerRows {
+  private static final String NOT_STORED =
+      "No answer is stored. Only recent inspections have one, so run INSPECT SENDERS.";
+
   private AnswerRows() {}
 
   /** Joins the tables that have arrived. The first one determines the columns. */
@@ -25,14 +28,23 @@ final class AnswerRows {
               .formatted(id));
     } else if (done.isEmpty()) {
       throw failure(
-          "No sender has answered. The request is %s. %s"
+          "The request is %s, so it has no answer. %s"
               .formatted(requests.get(0).getState(), requests.get(0).getText())
               .strip());
     }
-    List<String> columns = tableOf(done.get(0)).columns();
+    List<String> columns =
+        tableOf(
+                done.stream()
+                    .filter(SenderEvent::isSetContent)
+                    .findFirst()
+                    .orElseThrow(() -> failure(NOT_STORED)))
+            .columns();
     ResultTable result = new ResultTable().text("Name").text(columns.toArray(String[]::new));
     for (SenderEvent request : done) {
-      AnswerTable table = tableOf(request);
+      AnswerTable table =
+          request.isSetContent()
+              ? tableOf(request)
+              : new AnswerTable(columns.subList(0, 1), List.of(List.of(NOT_STORED)));
       List<Integer> positions = columns.stream().map(table.columns()::indexOf).toList();
       for (List<String> row : table.rows()) {
         result.row(
@@ -48,11 +60,7 @@ final class AnswerRows {
 
   private static AnswerTable tableOf(SenderEvent request) throws StatusException {
     String name = request.getPipe().getClusterName();
-    if (!request.isSetContent()) {
-      throw failure(
-          "No answer of %s is stored. Only recent inspections have one, so run INSPECT SENDERS."
-              .formatted(name));
-    }
+
     try {
       return AnswerTable.decode(request.getContent());
     } catch (IOException e) {

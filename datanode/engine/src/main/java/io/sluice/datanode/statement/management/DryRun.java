@@ -3,21 +3,29 @@ package io.sluice.datanode.statement.management;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.SenderEvent;
 import io.sluice.common.rpc.SenderPipe;
+import io.sluice.common.sync.ManagedKind;
 import io.sluice.common.sync.ManagedSelection;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.sync.SinkAttribute;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.ManagementBytes;
 import io.sluice.common.sync.manage.OptIn;
+import io.sluice.common.sync.manage.ReceivedSetting;
 import io.sluice.common.sync.manage.SenderStatus;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Predicts from the senders' latest statuses what ALTER SENDERS would do. */
-record DryRun(List<ParsedSetting> settings) {
+/**
+ * Predicts from the senders' latest statuses what ALTER SENDERS would do.
+ *
+ * @param ttls the stored TTL settings, by the summary that a sender reports
+ */
+record DryRun(List<ParsedSetting> settings, Map<String, ReceivedSetting> ttls) {
   StatementResult of(List<SenderEvent> senders) {
     ResultTable table =
         new ResultTable().text("Name", "Pipe", "State", "Effect", "Detail", "ClusterId");
@@ -72,7 +80,7 @@ record DryRun(List<ParsedSetting> settings) {
             .map(name -> Directive.Setting.text(name, valueOf(status, name)))
             .collect(Collectors.joining(","));
     return ParsedSetting.obstacle(
-            settings.stream().filter(one -> !one.setting().value().isEmpty()).toList(), optIn)
+            settings, optIn, Optional.ofNullable(ttls.get(valueOf(status, ManagedKind.TTL.key()))))
         .map(cause -> new Prediction(Effect.REJECTED, cause))
         .orElseGet(() -> new Prediction(Effect.CHANGED, "Replaces " + present));
   }

@@ -5,13 +5,16 @@ import io.sluice.common.path.PathPattern;
 import io.sluice.common.path.PatternList;
 import io.sluice.common.rpc.DirectResp;
 import io.sluice.common.rpc.DirectivesInfo;
+import io.sluice.common.rpc.DirectivesResp;
 import io.sluice.common.rpc.SenderEvent;
 import io.sluice.common.rpc.SenderEventsResp;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.ManagedKind;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.ManagementBytes;
+import io.sluice.common.sync.manage.ReceivedSetting;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.membership.ConfigNodeClient;
@@ -22,7 +25,9 @@ import io.sluice.datanode.statement.pipe.ManagedSettings;
 import io.sluice.sql.statement.ManagementStatement;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -45,7 +50,7 @@ public record ManagementStatements(
     } else if (statement instanceof ManagementStatement.DryRun dryRun) {
       ManagementStatement.Set set = dryRun.change();
       regions.features().require(Feature.MANAGED_KINDS);
-      return new DryRun(parse(set, user))
+      return new DryRun(parse(set, user), storedTtls(set.senders()))
           .of(events(configNode.read(node -> node.getSenderStatuses(set.senders(), set.pipe()))));
     } else if (statement instanceof ManagementStatement.Inspect inspect) {
       return direct(inspect.senders(), "", List.of(inspection(inspect, user)));
@@ -104,13 +109,29 @@ public record ManagementStatements(
     List<Directive.Setting> settings = new ArrayList<>();
     ManagedSettings.validate(set.attributes())
         .forEach((name, value) -> settings.add(new Directive.Setting(0, user, name, value)));
-    if (settings.stream().anyMatch(Directive.Setting::isAddress)
+    if ((!set.pipe().isEmpty() || settings.stream().anyMatch(Directive.Setting::isAddress))
         && settings.stream().anyMatch(one -> one.needs().isPresent())) {
       throw new StatusException(
           StatusCode.PIPESINK_ERROR,
-          "Set host and port in a statement without MQTT rules, TTLs and continuous queries.");
+          "MQTT rules, TTLs and continuous queries concern the whole sender. Set them without PIPE, host and port.");
     }
     return parser.parse(settings);
+  }
+
+  private Map<String, ReceivedSetting> storedTtls(String senders) throws StatusException {
+    DirectivesResp answer = configNode.read(node -> node.getSettingsOfSenders(senders));
+    RemoteFailure.check(answer.getStatus());
+    Map<String, ReceivedSetting> bySummary = new HashMap<>();
+    for (DirectivesInfo stored : answer.getDirectives()) {
+      var setting =
+          (Directive.Setting)
+              ManagementBytes.decode(stored.getDirectives(), ManagementBytes::readDirectives)
+                  .get(0);
+      if (setting.attribute().equals(ManagedKind.TTL.key())) {
+        bySummary.put(setting.summary(), parser.parse(List.of(setting)).get(0).receivedThrough(""));
+      }
+    }
+    return bySummary;
   }
 
   private static Directive inspection(ManagementStatement.Inspect inspect, String user)
@@ -125,7 +146,7 @@ public record ManagementStatements(
             () ->
                 new StatusException(
                     StatusCode.SEMANTIC_ERROR,
-                    "INSPECT SENDERS must end with SERIES [pattern], PIPE_DETAILS, NODE_LOG or SYNC_LOG."));
+                    "INSPECT SENDERS must end with SERIES [pattern], PIPE_DETAILS, CONTINUOUS_QUERIES, NODE_LOG or SYNC_LOG."));
   }
 
   private static PipeSelection selection(List<List<String>> patterns, TimeRange times)
@@ -171,7 +192,10 @@ public record ManagementStatements(
     RemoteFailure.check(
         configNode.call(node -> node.resetSenderSettings(reset.senders(), reset.pipe(), names)));
     log("User %s has reset %s of senders '%s'".formatted(user, names, reset.senders()));
-    return new StatementResult.Done();
+    return new StatementResult.Done(
+        names.stream().anyMatch(name -> ManagedKind.ofSetting(name).isPresent())
+            ? "The senders keep their present values. To remove one, set it to ''."
+            : "");
   }
 
   private static void log(String usersText) {

@@ -1,11 +1,13 @@
 package io.sluice.datanode.statement.management;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.sync.ManagedKind;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.OptIn;
 import io.sluice.common.sync.manage.ReceivedSetting;
 import io.sluice.sql.statement.ContinuousQueryStatement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,20 +33,30 @@ public record ParsedSetting(
   /**
    * Returns why a sender must reject the settings of one statement.
    *
-   * @param present has the selection of only the pipe that gets the settings
+   * @param present its first selection is that of the pipe that gets the settings
+   * @param ttl the receiver's TTLs that are in force
    */
-  public static Optional<String> obstacle(List<ParsedSetting> settings, OptIn present) {
-    PipeSelection now = present.sent().get(0);
-    PipeSelection next =
-        settings.stream()
-            .filter(one -> one.setting.attribute().equals(Directive.Setting.SELECTION))
-            .map(one -> new PipeSelection(one.paths, now.times()))
-            .findFirst()
-            .orElse(now);
-    var after = new OptIn(present.selection(), present.kinds(), List.of(next));
+  public static Optional<String> obstacle(
+      List<ParsedSetting> settings, OptIn present, Optional<ReceivedSetting> ttl) {
+    List<PipeSelection> sent = new ArrayList<>(present.sent());
+    named(settings, Directive.Setting.SELECTION)
+        .ifPresent(one -> sent.set(0, new PipeSelection(one.paths, sent.get(0).times())));
+    var after = new OptIn(present.selection(), present.kinds(), sent);
+    Optional<String> lostTtl =
+        ttl.filter(
+                kept ->
+                    named(settings, ManagedKind.TTL.key()).isEmpty() && kept.isAllowedBy(present))
+            .flatMap(kept -> after.obstacle(kept.setting(), kept.paths()))
+            .map(cause -> "This selection needs another ttl in the same statement. " + cause);
     return settings.stream()
+        .filter(one -> !one.setting.value().isEmpty())
         .flatMap(one -> after.obstacle(one.setting, one.paths).stream())
-        .findFirst();
+        .findFirst()
+        .or(() -> lostTtl);
+  }
+
+  private static Optional<ParsedSetting> named(List<ParsedSetting> settings, String attribute) {
+    return settings.stream().filter(one -> one.setting.attribute().equals(attribute)).findFirst();
   }
 
   /** Returns the form in which the sender stores it. */

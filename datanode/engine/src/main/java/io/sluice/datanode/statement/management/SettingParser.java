@@ -117,16 +117,19 @@ public record SettingParser(
     return new ParsedSetting(setting, paths, rules, List.of());
   }
 
-  /** A number without a unit would mean milliseconds, and so expire everything at all senders. */
+  /**
+   * SET TTL reads 30 as milliseconds and 6M as minutes, which would expire a whole fleet's data.
+   */
   private TtlStatement.Set ttl(String entry) {
     String mistake =
-        "'%s' is not a path and a duration such as root.plant.** 7d. Only the last node can be **, and the duration needs a unit."
+        "'%s' is not a path and a duration such as root.plant.** 7d. Only the last node can be **, and the duration must be positive and needs a unit in lower case."
             .formatted(entry);
     try {
       var ttl = (TtlStatement.Set) statement("SET TTL TO " + entry);
       PathPattern path = PathPattern.of(ttl.pattern());
-      if (!Character.isLetter(entry.charAt(entry.length() - 1))
-          || (path.hasWildcard() && !DatabaseTtl.isRule(path))) {
+      boolean hasUnit =
+          ttl.ttlMs() == DatabaseTtl.INF || Character.isLowerCase(entry.charAt(entry.length() - 1));
+      if (!hasUnit || (path.hasWildcard() && !DatabaseTtl.isRule(path))) {
         throw new IllegalArgumentException(mistake);
       }
       return ttl;

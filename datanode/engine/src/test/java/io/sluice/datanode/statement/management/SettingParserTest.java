@@ -13,6 +13,7 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.WallClock;
 import io.sluice.sql.statement.ContinuousQueryStatement;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +34,8 @@ class SettingParserTest {
 
   private static String verdict(String attribute, String value) {
     try {
-      return ParsedSetting.obstacle(parse(attribute, value), OPT_IN).orElse("accepted");
+      return ParsedSetting.obstacle(parse(attribute, value), OPT_IN, Optional.empty())
+          .orElse("accepted");
     } catch (StatusException e) {
       return e.getMessage();
     }
@@ -48,6 +50,7 @@ class SettingParserTest {
       root.a.** 1d                         | their only copy
       root.** 1d                           | is outside
       root.a.sent 30                       | needs a unit
+      root.a.sent 6M                       | needs a unit
       root.a.*.d 1d                        | Only the last node
       root.a.sent 1d, root.a.sent.** 2d    | listed twice
       root.a.sent 1d; DROP DATABASE root.a | is not a path and a duration

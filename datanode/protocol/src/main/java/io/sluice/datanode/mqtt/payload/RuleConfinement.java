@@ -29,8 +29,10 @@ public final class RuleConfinement {
   private static final String ANY_REST = "_rest_";
 
   private static final int SPARKPLUG_LEVELS = 4;
+
+  /** Also matches an escaped letter, which could be a part of the key. */
   private static final Pattern IOTDB_JSON =
-      Pattern.compile("measurements['\"]?\\s*+:\\s*+\\[\\s*+['\"]");
+      Pattern.compile("measurements['\"]?\\s*+:\\s*+\\[\\s*+['\"]|\\\\u00[67]");
 
   private final TopicPaths paths;
 
@@ -48,15 +50,25 @@ public final class RuleConfinement {
               .toString()
               .replace("+", ANY_NODE)
               .replace("#", String.join("/", Collections.nCopies(SPARKPLUG_LEVELS, ANY_REST)));
-      series.addAll(affectedSeries(topic, rule, own.match(topic)));
+      series.addAll(affectedSeries(topic, rule, own.match(topic), false));
     }
     return series;
   }
 
-  private List<PathPattern> affectedSeries(String topic, Rule received, Rule own) {
-    return received.ignored()
-        ? List.of(seriesOf(topic, own))
-        : List.of(seriesOf(topic, received), seriesOf(topic, own));
+  private List<PathPattern> affectedSeries(
+      String topic, Rule received, Rule own, boolean bareValue) {
+    List<PathPattern> series = new ArrayList<>();
+    for (Rule rule : received.ignored() ? List.of(own) : List.of(received, own)) {
+      List<String> nodes = pathOf(topic, rule);
+      series.add(below(nodes));
+      // A single value is stored at the path itself.
+      boolean single =
+          bareValue || (rule.mapping() != null && rule.mapping().valueKeys().size() == 1);
+      if (single && nodes.size() > 2 && !nodes.contains(ANY_REST)) {
+        series.add(pattern(nodes));
+      }
+    }
+    return series;
   }
 
   /** Checks each message again, because the node's own rules can change. */
@@ -74,21 +86,22 @@ public final class RuleConfinement {
       ManagedSelection selection, String topic, byte[] payload, Rule received, Rule own) {
     boolean recognized =
         own.mapping() == null || (received.mapping() == null && !received.ignored());
-    return affectedSeries(topic, received, own).stream().allMatch(selection::includes)
+    boolean bareValue = payload.length > 0 && payload[0] != '{';
+    return affectedSeries(topic, received, own, bareValue).stream().allMatch(selection::includes)
         && (!recognized || namedSeries(topic, payload).stream().allMatch(selection::includes));
   }
 
-  private PathPattern seriesOf(String topic, Rule rule) {
+  /** Returns no nodes if the topic has no valid path. */
+  private List<String> pathOf(String topic, Rule rule) {
     var levels = new TopicFilter(TopicFilter.split(topic));
     PathTemplate template = rule.mapping() == null ? null : rule.mapping().path();
     if (levels.isSparkplug() && levels.levels().size() >= SPARKPLUG_LEVELS) {
       template = rule.edgeNodePath();
     }
     try {
-      return below(
-          template == null ? paths.nodes(topic) : paths.nodes(template, topic, key -> ANY_NODE));
+      return template == null ? paths.nodes(topic) : paths.nodes(template, topic, key -> ANY_NODE);
     } catch (MalformedPayloadException e) {
-      return EVERYTHING;
+      return List.of();
     }
   }
 
@@ -107,13 +120,14 @@ public final class RuleConfinement {
   }
 
   private static PathPattern below(List<String> nodes) {
-    return nodes.isEmpty()
-        ? EVERYTHING
-        : PathPattern.of(
-                nodes.stream()
-                    .takeWhile(node -> !node.equals(ANY_REST))
-                    .map(node -> node.equals(ANY_NODE) ? "*" : node)
-                    .toList())
-            .child("**");
+    return nodes.isEmpty() ? EVERYTHING : pattern(nodes).child("**");
+  }
+
+  private static PathPattern pattern(List<String> nodes) {
+    return PathPattern.of(
+        nodes.stream()
+            .takeWhile(node -> !node.equals(ANY_REST))
+            .map(node -> node.equals(ANY_NODE) ? "*" : node)
+            .toList());
   }
 }

@@ -39,6 +39,11 @@ const KINDS = [
   },
 ];
 
+/** @param {import("../app/api.js").Row} row of SHOW SENDER SETTINGS */
+export function isConfiguration(row) {
+  return KINDS.some(({ name }) => name === row.Attribute);
+}
+
 const mayConfigure = () => may("CREATE_PIPE", "MAINTAIN");
 
 /**
@@ -95,7 +100,6 @@ export function editButton(row, onChanged) {
   const kind = KINDS.find(({ name }) => name === row.Attribute);
   return (
     kind &&
-    !row.Pipe &&
     mayConfigure() &&
     button("Edit", () =>
       edit(kind, edgeTarget(null, row.Senders ?? ""), row.Value ?? "", onChanged),

@@ -11,6 +11,11 @@ import { fixedTable } from "./view.js";
 const SUBJECTS = [
   { value: "SERIES", kind: "series", label: "Series and their last values" },
   { value: "PIPE_DETAILS", kind: "pipe_details", label: "Pipe details" },
+  {
+    value: "CONTINUOUS_QUERIES",
+    kind: "continuous_queries",
+    label: "Continuous queries from this cluster",
+  },
   { value: "NODE_LOG", kind: "log", label: "End of node.log" },
   { value: "SYNC_LOG", kind: "log", label: "End of sync.log" },
 ];

@@ -7,7 +7,7 @@ import { confirmAction, openForm } from "../ui/dialog.js";
 import { h } from "../ui/dom.js";
 import { emptyState } from "../ui/states.js";
 import { Table } from "../ui/table.js";
-import { configurationButtons, editButton } from "./configuration.js";
+import { configurationButtons, editButton, isConfiguration } from "./configuration.js";
 import { dryRun } from "./dry-run.js";
 import { reportedBy } from "./reported.js";
 import { loadFleet } from "./senders.js";
@@ -131,6 +131,7 @@ function pipeClause(row) {
 
 /**
  * Returns the stored settings, each with the `Name` of its edge if it was made for a cluster ID.
+ * `Withdrawn` lists the attributes that can only be withdrawn together.
  * @param {AbortSignal} signal
  * @returns {Promise<Row[]>}
  */
@@ -140,7 +141,16 @@ async function loadStored(signal) {
     loadFleet(signal).then((fleet) => fleet.senders),
   ]);
   const names = new Map(senders.map(({ name, row }) => [row.ClusterId, name]));
-  return settings.map((row) => ({ ...row, Name: names.get(row.Senders) }));
+  /** @param {Row} row */
+  const together = (row) =>
+    isConfiguration(row) ? settings.filter(({ Time }) => Time === row.Time) : [row];
+  return settings.map((row) => ({
+    ...row,
+    Name: names.get(row.Senders),
+    Withdrawn: together(row)
+      .map(({ Attribute }) => Attribute)
+      .join(", "),
+  }));
 }
 
 /** @type {import("./view.js").ViewFactory} */
@@ -186,12 +196,12 @@ export function settingsView(_parameters, signal) {
  */
 function withdraw(row, onWithdrawn) {
   confirmAction(
-    `Withdraw ${row.Attribute} for ${row.Name ?? row.Senders}?`,
+    `Withdraw ${row.Withdrawn} for ${row.Name ?? row.Senders}?`,
     "This also withdraws it for names that the pattern matches. Edges that have applied the setting keep its value.",
     "Withdraw",
     () =>
       execute(
-        `ALTER SENDERS ${quoteText(row.Senders ?? "")}${pipeClause(row)} RESET ${quoteName(row.Attribute ?? "")}`,
+        `ALTER SENDERS ${quoteText(row.Senders ?? "")}${pipeClause(row)} RESET ${row.Withdrawn?.split(", ").map(quoteName).join(", ")}`,
       ).then(onWithdrawn),
   );
 }

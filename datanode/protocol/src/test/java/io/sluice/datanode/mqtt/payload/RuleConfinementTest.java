@@ -48,7 +48,10 @@ class RuleConfinementTest {
       root.plant.**   | plant/a      | {"device":"root.r.d","measurements":["v"]} | false
       root.plant.**   | plant/a      | {"device":"d","measurements":{"v":1}}       | true
       root.plant.**   | plant/a      | other v=1                                   | true
-      root.plant.a.** | plant/a      | other v=1                                   | false
+      root.plant.a.** | plant/a      | 1                                           | false
+      root.plant.a.** | plant/a      | {"v":1}                                     | true
+      root.plant.**   | plant/a      | {"device":"d","measurement\\u0073":["v"]}   | false
+      root.plant.a.** | plant/a/b    | other v=1                                   | false
       root.**         | plant/secret | 1                                           | true
       """)
   void aRuleTakesOnlyMessagesOfTheSelection(

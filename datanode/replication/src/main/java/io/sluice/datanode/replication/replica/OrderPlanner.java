@@ -108,7 +108,10 @@ final class OrderPlanner {
         || !expiry(store).map(DeviceExpiry::ttl).equals(expiry.map(DeviceExpiry::ttl))) {
       return Optional.empty();
     }
-    long last = ExpiryPlan.lastUnneeded(planned, floors.get(), settledIndex);
+    long last =
+        expiry.filter(one -> one.endangersSkippedHistory(store.image())).isPresent()
+            ? RegionImage.NOTHING
+            : ExpiryPlan.lastUnneeded(planned, floors.get(), settledIndex);
     Optional<LogEntry.FileOrder> removal =
         ExpiryPlan.removal(planned.files(), last, beforeMs)
             .map(order -> expiresPoints() ? order : new LogEntry.Expire(beforeMs, order.last()));

@@ -14,6 +14,7 @@ import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.region.ApplyResult.Applied;
+import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.DurableRanges;
 import io.sluice.storage.region.NoPeers;
 import io.sluice.storage.region.RegionMember;
@@ -24,6 +25,7 @@ import io.sluice.storage.region.Writes;
 import io.sluice.storage.region.compact.DeviceExpiry;
 import io.sluice.storage.region.compact.PipeFloor;
 import io.sluice.storage.region.entry.LogEntry;
+import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.tsfile.merge.TsFileMerger;
 import io.sluice.storage.tsfile.write.SealOptions;
@@ -41,6 +43,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.tsfile.enums.TSDataType;
@@ -254,5 +257,36 @@ class FileExpiryTest {
             values.flip());
     assertThat(region.propose(tablet).get()).isInstanceOf(Applied.class);
     assertThat(region.flush().get(60, TimeUnit.SECONDS)).isInstanceOf(Applied.class);
+  }
+
+  @Test
+  void aReceiversTtlSparesHistoryThatAPipeHasSkipped() throws Exception {
+    writeFile(100);
+    RegionImage image = region.image();
+    var baseline =
+        new Baseline(
+            image.index(),
+            image.epochs().numberAt(image.index()),
+            image.lastDataIndex(),
+            200,
+            false);
+    assertThat(region.propose(new LogEntry.SetBaseline(1, baseline)).get())
+        .isInstanceOf(Applied.class);
+    var received = new DatabaseTtl("root.x", 1, new TreeMap<>());
+    var ownMs = new AtomicLong(DatabaseTtl.FOREVER);
+    host.expireBy(
+        database ->
+            Optional.of(
+                new DeviceExpiry(
+                    received,
+                    new DatabaseTtl("root.x", ownMs.get(), new TreeMap<>()),
+                    1_000,
+                    TimePrecision.MILLISECOND)));
+    await()
+        .during(Duration.ofSeconds(5))
+        .atMost(Duration.ofSeconds(15))
+        .until(() -> region.figures().files() == 1);
+    ownMs.set(TTL_MS);
+    awaitFiles(0);
   }
 }
