@@ -53,6 +53,10 @@ final class DurableRegion {
   /** Guarded by {@link #writing}, as are its changes of {@link #image}. */
   private boolean closed;
 
+  /**
+   * Changes in one step with the files in {@link #memory}. A pipe reads this index and then a view,
+   * and would skip a range whose file the view did not have yet.
+   */
   private volatile RegionImage image;
 
   private volatile BooleanSupplier storesOrders = () -> true;
@@ -127,10 +131,9 @@ final class DurableRegion {
     }
     all.add(Change.Advanced.to(at));
     // The range's image lists the files of when it was closed; some may have been merged since.
-    RegionImage next = at.withFiles(image.files()).withAddedFiles(added);
-    next = append(all, next, memory.image().orders());
-    image = next;
-    memory.flushed(range, written);
+    RegionImage next =
+        append(all, at.withFiles(image.files()).withAddedFiles(added), memory.image().orders());
+    memory.flushed(range, written, () -> image = next);
     manifest.settle(next);
     createBlockChecksums(added);
     return range.stagedNames();
@@ -242,8 +245,7 @@ final class DurableRegion {
               at.replay(change),
               finished.map(orders::without).orElse(orders));
       step.run();
-      image = next;
-      memory.merged(change);
+      memory.merged(change, () -> image = next);
       finished.ifPresent(memory::finished);
       manifest.settle(next);
     }

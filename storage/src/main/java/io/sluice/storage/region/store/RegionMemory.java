@@ -420,9 +420,11 @@ final class RegionMemory {
    * points exactly once.
    *
    * @param written empty when it had no points
+   * @param publishDurable runs in the same step
    */
-  void flushed(SealedRange range, List<SealedFile> written) {
+  void flushed(SealedRange range, List<SealedFile> written, Runnable publishDurable) {
     synchronized (lock) {
+      publishDurable.run();
       image = image.withAddedFiles(written);
       sealing.remove();
       idle = sealing.isEmpty() && openFirst == NONE;
@@ -433,8 +435,9 @@ final class RegionMemory {
     budget.evictSpare();
   }
 
-  void merged(Change.FilesMerged change) {
+  void merged(Change.FilesMerged change, Runnable publishDurable) {
     synchronized (lock) {
+      publishDurable.run();
       image = image.replay(change);
     }
   }

@@ -30,6 +30,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.tsfile.enums.TSDataType;
 import org.junit.jupiter.api.Test;
 
@@ -218,5 +220,34 @@ class RegionStoreTest extends StoreFixture {
         .hasMessageContaining(".tsfile");
     Files.writeString(new RegionFolder(folder).sealed(store.durable().index()), "root.x.d.s 1\n");
     store = open();
+  }
+
+  /** A pipe that finds no file up to the durable index passes that range as empty. */
+  @Test
+  void aViewHasTheFilesOfEveryRangeThatWasDurableBeforeIt() throws Exception {
+    var writing = new AtomicBoolean(true);
+    var reader =
+        new FutureTask<Long>(
+            () -> {
+              long withoutFile = 0;
+              while (writing.get()) {
+                long durableIndex = store.durable().index();
+                try (RegionView view = store.view()) {
+                  withoutFile +=
+                      view.memory().stream().filter(rows -> rows.end() <= durableIndex).count();
+                }
+              }
+              return withoutFile;
+            });
+    new Thread(reader).start();
+    try {
+      for (int time = 0; time < 300; time++) {
+        apply(row(DEVICE, "s", time, time));
+        seal();
+      }
+    } finally {
+      writing.set(false);
+    }
+    assertThat(reader.get()).isZero();
   }
 }
