@@ -26,6 +26,7 @@ import io.sluice.datanode.statement.management.SettingParser;
 import io.sluice.datanode.statement.pipe.DirectedPipes;
 import io.sluice.datanode.statement.pipe.ManagedSettings;
 import io.sluice.datanode.task.TaskProgress;
+import io.sluice.sql.expression.Attribute;
 import io.sluice.sql.statement.ContinuousQueryStatement;
 import java.nio.ByteBuffer;
 import java.time.ZoneOffset;
@@ -52,6 +53,8 @@ public record DirectiveExecutor(
     PipeInfo pipe = pipes.current(known);
     OptIn optIn = optIn(pipe, allPipes);
     catalog.refresh();
+    ManagedSettings.validate(
+        settings.stream().map(one -> new Attribute(one.attribute(), one.value())).toList());
     List<ParsedSetting> parsed = parser.parse(settings);
     rejectIf(ParsedSetting.obstacle(parsed, optIn, received(pipe, ManagedKind.TTL)));
     for (ParsedSetting one : parsed) {
@@ -119,7 +122,7 @@ public record DirectiveExecutor(
     List<PathPattern> series =
         namesSeries ? request.selection().patterns() : optIn.selection().patterns();
     rejectIf(optIn.obstacle(request, series));
-    return request.kind().isInspection()
+    return request.isInspection()
         ? inspections.answer(request, pipe, new ManagedSelection(series), queryNames(pipe))
         : new Result(pipes.run(pipe, request, upload, progress), Optional.empty());
   }

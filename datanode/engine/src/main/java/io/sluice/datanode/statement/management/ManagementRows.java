@@ -24,10 +24,10 @@ record ManagementRows(ZoneId zone, long nowMs) {
     String note;
     if (answer.getSenders() == 0) {
       note = "No sender matches. The settings are stored for senders that appear later.";
-    } else if (first instanceof Directive.Request request) {
+    } else if (first instanceof Directive.Request) {
       note =
           "SHOW SENDER %s %d shows the results."
-              .formatted(request.kind().isInspection() ? "ANSWER" : "REQUEST", answer.getId());
+              .formatted(first.isInspection() ? "ANSWER" : "REQUEST", answer.getId());
     } else {
       note = "SHOW SENDERS shows the progress in the columns Pending and Failures.";
     }

@@ -15,7 +15,6 @@ import io.sluice.common.ttl.DatabaseTtl;
 import io.sluice.datanode.query.into.Footprint;
 import io.sluice.datanode.statement.pipe.ManagedSettings;
 import io.sluice.sql.SqlParser;
-import io.sluice.sql.expression.Attribute;
 import io.sluice.sql.refusal.SqlException;
 import io.sluice.sql.statement.ContinuousQueryStatement;
 import io.sluice.sql.statement.Statement;
@@ -39,10 +38,11 @@ public record SettingParser(
   private static final int PATH_CHARS_MAX = 1_024;
   private static final String BELOW = "**";
 
-  /** Throws if any setting is invalid. */
+  /**
+   * Takes settings that have passed {@link ManagedSettings#validate}, and throws if any is invalid.
+   */
   public List<ParsedSetting> parse(List<Directive.Setting> settings) throws StatusException {
-    ManagedSettings.validate(
-        settings.stream().map(one -> new Attribute(one.attribute(), one.value())).toList());
+
     List<ParsedSetting> parsed = new ArrayList<>();
     for (Directive.Setting setting : settings) {
       try {
