@@ -8,7 +8,7 @@ services:
     command: standalone
     restart: unless-stopped
     stop_grace_period: 60s
-    # The heap is half of it: see docs/operations.md, "Sizing".
+    # The heap is half of it: see docs/operate/nodes.md, "Sizing".
     mem_limit: ${SLUICE_MEMORY:-1g}
     # Unlike the default driver, this one rotates the container's log.
     logging: {driver: local}

@@ -80,7 +80,7 @@
                 <resource><directory>${project.basedir}/../cluster-tools/target/lib</directory><targetPath>lib/cli</targetPath></resource>
                 <resource><directory>${project.basedir}/../conf</directory><targetPath>conf</targetPath></resource>
                 <resource><directory>${project.basedir}/../cluster-tools/target/licenses</directory><targetPath>licenses</targetPath></resource>
-                <resource><directory>${project.basedir}/..</directory><includes><include>sluice</include><include>LICENSE</include><include>NOTICE</include><include>README.md</include><include>CHANGELOG.md</include></includes></resource>
+                <resource><directory>${project.basedir}/..</directory><includes><include>sluice</include><include>LICENSE</include><include>NOTICE</include><include>README.md</include><include>CHANGELOG.md</include><include>CONTRIBUTING.md</include></includes></resource>
                 <resource><directory>${project.basedir}/../docs</directory><targetPath>docs</targetPath></resource>
                 <resource><directory>${project.basedir}/../monitoring</directory><targetPath>monitoring</targetPath></resource>
               </resources>

@@ -1,5 +1,5 @@
 # Prometheus alert rules for Sluice. They expect the job name "sluice" and a label "cluster" on each target.
-# The thresholds are starting points; see docs/monitoring.md. Test changes with: promtool test rules alerts-test.yml
+# The thresholds are starting points; see docs/operate/prometheus.md. Test changes with: promtool test rules alerts-test.yml
 groups:
   - name: sluice-fleet
     rules:

@@ -25,7 +25,7 @@
     </plugins>
   </build>
   <profiles>
-    <!-- Runs the microbenchmarks: docs/performance.md. -->
+    <!-- Runs the microbenchmarks: docs/testing.md. -->
     <profile>
       <id>jmh</id>
       <build>

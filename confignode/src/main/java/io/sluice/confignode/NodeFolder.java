@@ -83,7 +83,7 @@ final class NodeFolder implements AutoCloseable {
               + " is missing. If the other ConfigNodes have a quorum, remove this one with REMOVE"
               + " CONFIGNODE and add it again with an empty directory. Otherwise restore "
               + folder
-              + " from a backup. See docs/recovery.md.");
+              + " from a backup. See docs/operate/recovery.md.");
     }
   }
 

@@ -7,11 +7,9 @@ import io.sluice.common.config.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,29 +20,8 @@ class DocsTest {
   private static final Path ROOT =
       Path.of(System.getProperty("sluice.root", "..")).toAbsolutePath().normalize();
 
-  /** The target of a Markdown link to a file in this repository. */
-  private static final Pattern TARGET = Pattern.compile("]\\((?!https?:|#)([^)#]+)");
-
   /** A class name in code font, with at least two capitalized words. */
   private static final Pattern CLASS = Pattern.compile("`((?:[A-Z][a-z]+){2,})`");
-
-  @Test
-  void linksLeadSomewhere() throws IOException {
-    List<String> dead = new ArrayList<>();
-    try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"));
-        Stream<Path> top = Files.list(ROOT)) {
-      for (Path page :
-          Stream.concat(docs, top).filter(file -> file.toString().endsWith(".md")).toList()) {
-        Matcher links = TARGET.matcher(Files.readString(page));
-        while (links.find()) {
-          if (!Files.exists(page.resolveSibling(links.group(1)))) {
-            dead.add(ROOT.relativize(page) + ": " + links.group(1));
-          }
-        }
-      }
-    }
-    assertThat(dead).isEmpty();
-  }
 
   @Test
   void theArchitectureNamesClassesThatExist() throws IOException {

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.config.Parameter;
 import io.sluice.common.config.Parameters;
+import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.status.StatusCode;
+import io.sluice.common.sync.SinkAttribute;
 import io.sluice.datanode.query.aggregate.AggregateFunctions;
 import io.sluice.datanode.query.scalar.ScalarFunctions;
 import io.sluice.it.Build;
@@ -56,6 +58,32 @@ class ReferenceTest {
     }
 
     assertThat(described).containsAll(defined);
+  }
+
+  @Test
+  void everySinkAttributeHasARowThatSaysWhetherItIsRemote() throws IOException {
+    String page = Files.readString(REFERENCE.resolve("sink-attributes.md"));
+    for (SinkAttribute attribute : SinkAttribute.values()) {
+      assertThat(page)
+          .containsPattern(
+              "(?m)^\\|[^|]*`%s`[^|]*\\|[^|]*\\| %s \\|"
+                  .formatted(
+                      attribute.key(), attribute.is(SinkAttribute.Trait.REMOTE) ? "yes" : "no"));
+    }
+  }
+
+  @Test
+  void everyProblemCodeIsDescribedAndTheCriticalOnesAreBold() throws IOException {
+    String page = Files.readString(REFERENCE.resolve("causes.md"));
+    for (ProblemCode code : ProblemCode.values()) {
+      if (code.severity() != ProblemCode.Severity.NONE) {
+        String name = "`" + code + "`";
+        assertThat(page).contains(name);
+        assertThat(page.contains("**" + name + "**"))
+            .as(name)
+            .isEqualTo(code.severity() == ProblemCode.Severity.CRITICAL);
+      }
+    }
   }
 
   /** Run with {@code -Dsluice.conf.write=true} to generate the page again. */

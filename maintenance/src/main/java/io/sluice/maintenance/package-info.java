@@ -4,6 +4,6 @@
  * operator's permissions and never connect to a node, so a client cannot reach them.
  *
  * <p>{@link io.sluice.maintenance.Maintenance} parses the arguments and starts the command. See
- * {@code docs/backup.md} and ADR 52.
+ * {@code docs/operate/backup.md} and ADR 52.
  */
 package io.sluice.maintenance;

@@ -14,8 +14,8 @@ import java.util.Optional;
 import org.apache.iotdb.rpc.IoTDBConnectionException;
 
 /**
- * A cloud and an edge that are set up as in {@code docs/fleet.md}, in a network namespace whose
- * ports are all free.
+ * A cloud and an edge that are set up as in {@code docs/fleet/enrolment.md}, in a network namespace
+ * whose ports are all free.
  */
 @SuppressWarnings("try") // Stopping a node can be interrupted.
 final class JoinedSite implements AutoCloseable {

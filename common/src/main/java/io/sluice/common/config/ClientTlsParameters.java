@@ -13,7 +13,7 @@ public final class ClientTlsParameters {
           Parameter.text("a PKCS12 or JKS file with one private key"),
           "",
           "The private key and certificate that this node presents to TLS clients and"
-              + " to the receivers of its pipes. LOAD CONFIGURATION reads the file again.");
+              + " in its pipes. LOAD CONFIGURATION reads the file again.");
   public static final Parameter<String> KEY_STORE_PASSWORD =
       reloaded("key_store_pwd", Parameter.secretText(), "", "The password of key_store_path.");
   public static final Parameter<String> TRUST_STORE_PATH =
@@ -34,7 +34,7 @@ public final class ClientTlsParameters {
           "enable_thrift_ssl",
           Parameter.flag(),
           "false",
-          "Whether the client port requires TLS from SQL clients and senders. It needs"
+          "Whether the client port requires TLS from SQL clients and edges. It needs"
               + " key_store_path. The next two parameters allow exceptions.");
   public static final Parameter<Boolean> PLAIN_CLIENTS =
       reloaded(
@@ -47,24 +47,24 @@ public final class ClientTlsParameters {
           "thrift_ssl_accept_plain_senders",
           Parameter.flag(),
           "false",
-          "With enable_thrift_ssl=true, whether senders may still connect without TLS.");
+          "With enable_thrift_ssl=true, whether edges may still connect without TLS.");
   public static final Parameter<String> SYNC_SUBJECTS =
       reloaded(
           "sync_certificate_white_list",
           Parameter.text("common names, separated by commas; * stands for any characters"),
           "",
-          "At a receiver, the common names of the certificates that senders must"
+          "At the cloud, the common names of the certificates that edges must"
               + " present, such as edge-1 or site-*. A change also applies to connected"
-              + " senders. If the list is empty, senders need no certificate.");
+              + " edges. If the list is empty, edges need no certificate.");
 
   public static final Parameter<String> SYNC_DENIED_SUBJECTS =
       reloaded(
           "sync_certificate_deny_list",
           Parameter.text("common names, separated by commas; * stands for any characters"),
           "",
-          "At a receiver, the common names of revoked certificates. A sender that presents one"
+          "At the cloud, the common names of revoked certificates. An edge that presents one"
               + " is rejected even if sync_certificate_white_list matches it. A change also"
-              + " applies to connected senders.");
+              + " applies to connected edges.");
 
   /** The parameters that depend on the files of one node. */
   public static final List<Parameter<?>> IDENTITY =

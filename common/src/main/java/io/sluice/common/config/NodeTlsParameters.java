@@ -15,7 +15,7 @@ public final class NodeTlsParameters {
           "Whether the nodes of the cluster use mutual TLS. optional: this node"
               + " accepts TLS and plain connections, and opens plain ones. preferred: it"
               + " accepts both, and opens TLS connections. To change a running cluster from"
-              + " false to true, take all nodes through both steps; see docs/tls.md.");
+              + " false to true, take all nodes through both steps; see docs/operate/tls.md.");
   public static final Parameter<String> KEY_STORE =
       atRestart(
           "internal_key_store_path",

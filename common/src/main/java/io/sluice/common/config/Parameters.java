@@ -103,7 +103,7 @@ public final class Parameters {
           Parameter.integer(0, Integer.MAX_VALUE),
           "5",
           AT_LOAD_CONFIGURATION,
-          "At a sender, the number of consecutive failures after which a pipe shows"
+          "At an edge, the number of consecutive failures after which a pipe shows"
               + " ERROR instead of WARN. The pipe continues to retry.");
   public static final Parameter<String> IP_WHITE_LIST =
       listed(
@@ -112,8 +112,8 @@ public final class Parameters {
           Parameter.text("IPv4 or IPv6 segments, separated by commas"),
           "127.0.0.1/32",
           AT_LOAD_CONFIGURATION,
-          "At a receiver, the networks from which senders may connect, such as"
-              + " 192.168.0.0/16. If the list is empty, no sender is accepted. It does not"
+          "At the cloud, the networks from which edges may connect, such as"
+              + " 192.168.0.0/16. If the list is empty, no edge is accepted. It does not"
               + " apply to SQL clients.");
   public static final Parameter<String> PROXY_PROTOCOL_ADDRESSES =
       listed(
@@ -132,9 +132,9 @@ public final class Parameters {
           Parameter.flag(),
           "false",
           AT_LOAD_CONFIGURATION,
-          "At a receiver, whether senders must authenticate with a user and password,"
+          "At the cloud, whether edges must authenticate with a user and password,"
               + " in addition to matching ip_white_list. A change also applies to connected"
-              + " senders.");
+              + " edges.");
   public static final Parameter<Boolean> NEW_USERS_HAVE_ALL_PRIVILEGES =
       listed(
           new Parameter<>(
@@ -200,7 +200,7 @@ public final class Parameters {
           Parameter.longInteger(1_000, 1L << 40),
           "120000",
           AT_LOAD_CONFIGURATION,
-          "SHOW PROBLEMS lists a sender whose points have stopped arriving, or whose backlog has not shrunk, for this long. A sender whose points arrive less often gets three times its usual pause.");
+          "SHOW PROBLEMS lists an edge whose points have stopped arriving, or whose backlog has not shrunk, for this long. An edge whose points arrive less often gets three times its usual pause.");
   public static final Parameter<Long> BACKUP_AGE_MS_MAX =
       listed(
           "backup_age_max_in_ms",
@@ -297,11 +297,10 @@ public final class Parameters {
           Parameter.requiredText(ADDRESS),
           "127.0.0.1",
           AT_RESTART,
-          "The address on which this DataNode listens for clients and for the senders"
-              + " of other clusters.");
+          "The address on which this DataNode listens for clients and edges.");
   public static final Parameter<Integer> DN_RPC_PORT =
       listed(
-          "dn_rpc_port", DATANODE, port(), "6667", AT_RESTART, "The port for clients and senders.");
+          "dn_rpc_port", DATANODE, port(), "6667", AT_RESTART, "The port for clients and edges.");
   public static final Parameter<String> DN_ADVERTISED_RPC_ADDRESS =
       listed(
           "dn_advertised_rpc_address",
@@ -309,7 +308,7 @@ public final class Parameters {
           Parameter.text("a host name or an IP address"),
           "",
           AT_RESTART,
-          "The address that clients and senders are told for this DataNode, if it is behind NAT or a proxy."
+          "The address that this DataNode announces to clients and edges, if it is behind NAT or a proxy."
               + " Empty means dn_rpc_address. With 0.0.0.0, they keep the address that they were given.");
   public static final Parameter<Integer> DN_ADVERTISED_RPC_PORT =
       listed(
@@ -318,7 +317,7 @@ public final class Parameters {
           Parameter.integer(0, 65_535),
           "0",
           AT_RESTART,
-          "The port that clients and senders are told for this DataNode. 0 means dn_rpc_port.");
+          "The port that this DataNode announces to clients and edges. 0 means dn_rpc_port.");
   public static final Parameter<String> DN_INTERNAL_ADDRESS =
       listed(
           "dn_internal_address",
@@ -395,7 +394,7 @@ public final class Parameters {
           "",
           AT_RESTART,
           "A script that the node runs once, as root, before it first accepts clients. The"
-              + " script can refer to environment variables. See docs/provisioning.md.");
+              + " script can refer to environment variables. See docs/fleet/enrolment.md.");
   public static final Parameter<Integer> DN_CLIENTS_MAX =
       listed(
           "dn_rpc_max_concurrent_client_num",
@@ -413,8 +412,8 @@ public final class Parameters {
           Parameter.integer(1, 65_535),
           "10000",
           AT_RESTART,
-          "At a receiver, the maximum number of connections from senders. Further"
-              + " senders are rejected and retry later.");
+          "At the cloud, the maximum number of connections from edges. Further"
+              + " edges are rejected and retry later.");
   public static final Parameter<Integer> DN_FRAME_BYTES_MAX =
       listed(
           "dn_thrift_max_frame_size",
@@ -430,8 +429,8 @@ public final class Parameters {
           Parameter.longInteger(1 << 20, Long.MAX_VALUE),
           "10737418240",
           AT_RESTART,
-          "At a receiver, the maximum total size of files in transfer, in bytes. At"
-              + " the limit, senders wait.");
+          "At the cloud, the maximum total size of files in transfer, in bytes. At"
+              + " the limit, edges wait.");
   public static final Parameter<Long> DN_SYNC_BACKLOG_BYTES_MAX =
       listed(
           "sync_backlog_bytes_max",
@@ -439,7 +438,7 @@ public final class Parameters {
           Parameter.longInteger(0, Long.MAX_VALUE),
           "0",
           AT_LOAD_CONFIGURATION,
-          "At a sender, the maximum size of the files on this DataNode that a pipe has"
+          "At an edge, the maximum size of the files on this DataNode that a pipe has"
               + " not sent, in bytes. 0 means that only the disk limits it. At the limit,"
               + " sync_backlog_policy applies.");
   public static final Parameter<String> DN_SYNC_BACKLOG_POLICY =
@@ -449,7 +448,7 @@ public final class Parameters {
           Parameter.oneOf("refuse_writes", DROP_OLDEST),
           "refuse_writes",
           AT_LOAD_CONFIGURATION,
-          "What a sender does when the backlog is at its limit. refuse_writes rejects"
+          "What an edge does when the backlog is at its limit. refuse_writes rejects"
               + " writes with status 600 until the pipe has made progress. drop_oldest"
               + " deletes the oldest files, even if they have not been sent; SHOW PIPE p"
               + " QUARANTINE lists what was lost.");

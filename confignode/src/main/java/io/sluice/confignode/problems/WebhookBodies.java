@@ -14,7 +14,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Builds the bodies of the requests to webhooks, as {@code docs/problems.md} describes them.
+ * Builds the bodies of the requests to webhooks, as {@code docs/fleet/monitoring.md} describes
+ * them.
  *
  * @param cluster the name of this cluster
  */

@@ -78,7 +78,7 @@ final class NodeEnvironment {
     if (connections.reducedFor() > 0) {
       LOG.warn(
           "this process may have {} files open: at most {} clients and {} senders are taken, fewer"
-              + " than configured; see Open files in docs/operations.md",
+              + " than configured; see Open files in docs/operate/nodes.md",
           connections.reducedFor(),
           connections.clients(),
           connections.senders());

@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
 /**
  * A DataNode's metrics for Prometheus. The rows of regions and pipes are updated at each scrape,
  * since these come and go; if there are many, some share a row. Names and units are listed in
- * {@code docs/monitoring.md}.
+ * {@code docs/reference/metrics.md}.
  */
 final class NodeMeters {
   private static final Logger LOG = LoggerFactory.getLogger(NodeMeters.class);

@@ -55,7 +55,7 @@ final class UnknownRegions implements AutoCloseable {
           LOG.warn(
               "Region {} of database {} is on disk in {}, but the catalog does not know it. Its"
                   + " data is kept, but is not queried or sent. The ConfigNodes and this DataNode"
-                  + " were probably restored from different backups. See docs/recovery.md.",
+                  + " were probably restored from different backups. See docs/operate/recovery.md.",
               id,
               region.database(),
               region.stagingFolder().getParent());

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class MqttDryRunTest {
   private static final Path MANUAL =
-      Path.of(System.getProperty("sluice.root", "../..")).resolve("docs/mqtt-rules.md");
+      Path.of(System.getProperty("sluice.root", "../..")).resolve("docs/ingest/mqtt-rules.md");
   private static final Pattern EXAMPLE =
       Pattern.compile("```ini\n(.*?)```.*?```console\n(.*?)```", Pattern.DOTALL);
   private static final Pattern COMMAND =

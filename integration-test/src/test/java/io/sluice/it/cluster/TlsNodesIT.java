@@ -82,7 +82,7 @@ class TlsNodesIT {
     await().atMost(LONG).until(() -> rows.count() > before);
   }
 
-  /** Follows the steps in docs/tls.md. */
+  /** Follows the steps in docs/operate/tls.md. */
   @Test
   void aClusterChangesToTlsNodeByNodeWhileAClientWrites() throws Exception {
     LocalCluster cluster =

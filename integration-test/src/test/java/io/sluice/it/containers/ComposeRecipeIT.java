@@ -30,7 +30,7 @@ class ComposeRecipeIT {
   void aRowOfTheEnrolledEdgeArrives() throws Exception {
     ExternalProgram.assumeInstalled(ExternalProgram.DOCKER_COMPOSE);
     try {
-      run(Build.codeBlock("install.md", "compose-edge-cloud.yml up -d"));
+      run(Build.codeBlock("start/install.md", "compose-edge-cloud.yml up -d"));
       await()
           .atMost(Duration.ofMinutes(6))
           .pollInterval(Duration.ofSeconds(3))
@@ -41,7 +41,7 @@ class ComposeRecipeIT {
                                   + project)
                               .lines())
                       .hasSize(10));
-      String recipe = Build.codeBlock("install.md", "entrypoint.sh authority");
+      String recipe = Build.codeBlock("start/install.md", "entrypoint.sh authority");
       assertThat(run(recipe)).contains("sends its data to root.edge");
       List<String> lines = recipe.lines().toList();
       String query = lines.get(0) + "\n" + lines.get(lines.size() - 1);

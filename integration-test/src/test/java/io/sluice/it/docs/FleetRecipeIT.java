@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Runs the commands of {@code docs/fleet.md}, with two directories in place of two machines. */
+/**
+ * Runs the commands of {@code docs/fleet/enrolment.md}, with two directories in place of two
+ * machines.
+ */
 @Tag("fleet")
 class FleetRecipeIT {
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
@@ -46,7 +49,7 @@ class FleetRecipeIT {
     Mosquitto.assumeInstalled();
     List<String> steps =
         Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL)
-            .matcher(Files.readString(Build.root().resolve("docs/fleet.md")))
+            .matcher(Files.readString(Build.root().resolve("docs/fleet/enrolment.md")))
             .results()
             .map(block -> block.group(1))
             .toList();

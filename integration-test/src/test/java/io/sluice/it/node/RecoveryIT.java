@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The procedures of {@code docs/recovery.md} that concern the metadata. */
+/** The procedures of {@code docs/operate/recovery.md} that concern the metadata. */
 @Tag("storage")
 class RecoveryIT {
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();

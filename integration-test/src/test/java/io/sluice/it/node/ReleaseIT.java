@@ -68,7 +68,7 @@ class ReleaseIT {
   @Test
   void itHoldsItsDocs() {
     assertThat(unpacked.resolve("README.md")).exists();
-    assertThat(unpacked.resolve("docs/operations.md")).exists();
+    assertThat(unpacked.resolve("docs/operate/nodes.md")).exists();
     assertThat(unpacked.resolve("docs/examples/cloud-conf/iotdb-datanode.properties")).exists();
   }
 

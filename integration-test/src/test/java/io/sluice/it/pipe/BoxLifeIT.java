@@ -30,8 +30,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Follows {@code docs/provisioning.md} with two boxes and a cloud. Each test continues the one
- * before.
+ * Follows the script in {@code docs/fleet/enrolment.md} with two boxes and a cloud. Each test
+ * continues the one before.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("fleet")
@@ -51,9 +51,9 @@ class BoxLifeIT {
 
   @BeforeAll
   static void followTheManual() throws Exception {
-    String issue = codeBlocks("tls.md", "## Create certificates", "**4. Distribute", "sh");
+    String issue = codeBlocks("operate/tls.md", "## Create certificates", "**4. Distribute", "sh");
     run("bash", "-ec", issue.replace("seq 1 50", "seq 1 2"));
-    String statements = codeBlocks("provisioning.md", "**2. Put a script", "**3. Give", "sql");
+    String statements = codeBlocks("fleet/enrolment.md", "**2. Put a script", "**3. Give", "sql");
     script =
         Files.writeString(
             CLUSTERS.folder().resolve("provision.sql"),

@@ -90,7 +90,7 @@ class JoinRoutesIT {
   /** Uses the configuration in the manual, which passes only TLS with the cloud's name. */
   private static Process startHaproxy(int port, JoinableCloud cloud) throws IOException {
     String text =
-        Build.codeBlock("links.md", "req.ssl_sni")
+        Build.codeBlock("replicate/networks.md", "req.ssl_sni")
             .replace(":443", "127.0.0.1:" + port)
             .replace("127.0.0.1:6667", cloud.address() + " source " + BALANCER);
     Path file = Files.writeString(CLUSTERS.folder().resolve("haproxy.cfg"), text);

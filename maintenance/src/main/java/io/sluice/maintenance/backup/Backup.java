@@ -81,7 +81,7 @@ public final class Backup {
         if (attempt == ATTEMPTS_MAX) {
           throw new IOException(
               ("Cannot copy the node consistently in %d attempts: %s. If SHOW REGIONS reports a"
-                      + " failed replica, see docs/recovery.md. Otherwise try again while the node"
+                      + " failed replica, see docs/operate/recovery.md. Otherwise try again while the node"
                       + " is running.")
                   .formatted(attempt, causeOf(e)),
               e);

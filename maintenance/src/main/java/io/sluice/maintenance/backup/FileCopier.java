@@ -58,7 +58,7 @@ final class FileCopier {
       if (stored.lengthBytes() != file.lengthBytes()) {
         throw new IOException(
             file.path()
-                + " does not have the length that its manifest lists. See docs/recovery.md.");
+                + " does not have the length that its manifest lists. See docs/operate/recovery.md.");
       }
       if (stored.crc32c() != file.crc32c()) {
         LOG.warn("{} is corrupt and was copied as it is. Run SCRUB REGIONS.", file.path());

@@ -56,7 +56,7 @@ public record NodeHome(
     UUID id = configNode.or(() -> dataNode).orElseThrow().clusterId();
     if (dataNode.isPresent() && !dataNode.get().clusterId().equals(id)) {
       throw new IOException(
-          "The ConfigNode and the DataNode in %s belong to different clusters. See docs/recovery.md."
+          "The ConfigNode and the DataNode in %s belong to different clusters. See docs/operate/recovery.md."
               .formatted(directory));
     }
     return id;

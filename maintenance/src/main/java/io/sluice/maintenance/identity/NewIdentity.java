@@ -114,7 +114,8 @@ public final class NewIdentity {
     }
     StoredMetadata metadata = new StoredMetadata(log);
     if (metadata.image().identity().isEmpty()) {
-      throw new IOException("The metadata log in " + log + " is missing. See docs/recovery.md.");
+      throw new IOException(
+          "The metadata log in " + log + " is missing. See docs/operate/recovery.md.");
     }
     NodesImage nodes = metadata.image().nodes();
     if (nodes.configNodes().size() > 1 || nodes.dataNodes().size() > 1) {
@@ -178,7 +179,7 @@ public final class NewIdentity {
           Do not start them: they would write into the series of the original node. Give this node its own
           credentials. Then drop each pipe, delete the original's rows, and create the pipe again with its own
           prefix and a start time.
-          See "Give a clone a new identity" in docs/backup.md.""");
+          See "Give a clone a new identity" in docs/operate/backup.md.""");
     }
   }
 }

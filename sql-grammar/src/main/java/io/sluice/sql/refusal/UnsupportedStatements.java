@@ -55,7 +55,7 @@ public final class UnsupportedStatements {
           missing("SETTLE", "compaction applies deletions automatically"),
           missing(
               "SHOW (FLUSH INFO|LOCK INFO|QUERY RESOURCE|DISK_USAGE)",
-              "use the metrics that docs/monitoring.md describes"),
+              "use the metrics that docs/reference/metrics.md describes"),
           missing("LOAD TIMESERIES", "use CREATE TIMESERIES"),
           missing(
               "(REMOVE|UNLOAD)(?= ?['\"])",

@@ -72,6 +72,6 @@ public record CheckedRegistration(
             + "), so cn_system_dir was probably restored from a backup. Put the newer"
             + " cn_system_dir back, or restore this DataNode from the same backup. To continue"
             + " without the later databases, pipes, users and TTL changes, delete the file"
-            + " metadata-versions in this DataNode's dn_system_dir. See docs/recovery.md.");
+            + " metadata-versions in this DataNode's dn_system_dir. See docs/operate/recovery.md.");
   }
 }

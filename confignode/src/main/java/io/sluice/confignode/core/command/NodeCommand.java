@@ -183,7 +183,7 @@ public sealed interface NodeCommand extends Command {
             + id
             + " is not known to this cluster: the ConfigNodes' metadata is older than this node."
             + " Restore a newer cn_system_dir, or start this node with an empty directory. See"
-            + " docs/recovery.md.";
+            + " docs/operate/recovery.md.";
   }
 
   private static String taken(String kind, int id, String addresses) {

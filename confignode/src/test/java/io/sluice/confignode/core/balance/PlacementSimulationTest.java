@@ -12,10 +12,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Grows a cloud with 100 edges for each DataNode. {@code docs/scaling.md} quotes what it prints
- * with {@code -Dnodes=100}.
- */
+/** Grows a cloud with 100 edges for each DataNode. {@code -Dnodes} sets the final size. */
 @Tag("replicas")
 @Tag("essential")
 class PlacementSimulationTest {

@@ -61,7 +61,7 @@ class RefusedCommandTest {
             303,
             "DataNode 9 is not known to this cluster: the ConfigNodes' metadata is older than this"
                 + " node. Restore a newer cn_system_dir, or start this node with an empty"
-                + " directory. See docs/recovery.md."),
+                + " directory. See docs/operate/recovery.md."),
         refused(
             WITH_DATABASE,
             Images.join("edge", 0),

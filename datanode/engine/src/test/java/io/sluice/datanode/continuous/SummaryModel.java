@@ -15,8 +15,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The results of one target as {@code docs/summaries.md} describes them. It computes every finished
- * window at every run, and knows nothing of files, logs or restarts. Times are seconds.
+ * The results of one target as {@code docs/ingest/summaries.md} describes them. It computes every
+ * finished window at every run, and knows nothing of files, logs or restarts. Times are seconds.
  */
 final class SummaryModel {
   static final long WINDOW = 10;

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The rules of {@code docs/summaries.md}. {@code root.r} has the rows and {@code root.s} the
+ * The rules of {@code docs/ingest/summaries.md}. {@code root.r} has the rows and {@code root.s} the
  * results.
  */
 @Tag("queries")

@@ -338,7 +338,7 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
                   .map(disk -> disk.folders().regions().toString())
                   .collect(Collectors.joining(" or "))
               + " any more. Check that dn_data_dirs is correct and mounted, or restore it. See"
-              + " docs/recovery.md.");
+              + " docs/operate/recovery.md.");
     }
   }
 

@@ -17,6 +17,6 @@ public final class LogRemedy {
         + " restore raft/ and regions/ from the same backup, or accept the loss: on one DataNode"
         + " only, create the empty file "
         + resetSignal(logFolder)
-        + " and restart. See docs/recovery.md.";
+        + " and restart. See docs/operate/recovery.md.";
   }
 }
