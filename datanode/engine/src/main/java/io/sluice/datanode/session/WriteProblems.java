@@ -13,7 +13,9 @@ import java.util.function.Supplier;
 public final class WriteProblems {
   static final long STANDS_MS = 120_000;
 
-  /** A client can retry a failure, and a person can mistype a statement, but not for this long. */
+  /**
+   * Retried failures, typing errors and late rows are harmless unless they continue for this long.
+   */
   static final long PERSISTENT_MS = 30_000;
 
   private static final int PERSISTENT_WRITES_MIN = 5;
@@ -60,8 +62,13 @@ public final class WriteProblems {
     int status = outcome.code();
     // A read-only node is a problem of its own.
     if (status != StatusCode.READ_ONLY) {
+      // A row that is older than the TTL is stored, and pipes send it.
       Run run =
-          outcome.worthRetrying() || status == StatusCode.SQL_PARSE_ERROR ? temporary : permanent;
+          outcome.worthRetrying()
+                  || status == StatusCode.SQL_PARSE_ERROR
+                  || status == StatusCode.OUT_OF_TTL
+              ? temporary
+              : permanent;
       run.add(
           () ->
               "writes of user %s from %s are rejected with status %d%s"

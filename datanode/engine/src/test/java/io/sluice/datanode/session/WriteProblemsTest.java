@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.common.status.StatusCode;
 import io.sluice.datanode.write.WriteOutcome;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class WriteProblemsTest {
   private long nowMs;
@@ -24,13 +26,15 @@ class WriteProblemsTest {
     assertThat(problems.rejections()).isEmpty();
   }
 
-  @Test
-  void temporaryFailuresCountOnlyIfTheyContinue() {
+  @ParameterizedTest
+  @ValueSource(
+      ints = {StatusCode.DISPATCH_ERROR, StatusCode.SQL_PARSE_ERROR, StatusCode.OUT_OF_TTL})
+  void harmlessErrorsCountOnlyIfTheyContinue(int status) {
     for (; nowMs < WriteProblems.PERSISTENT_MS; nowMs += 1_000) {
-      reject(StatusCode.DISPATCH_ERROR);
+      reject(status);
     }
     assertThat(problems.rejections()).isEmpty();
-    reject(StatusCode.DISPATCH_ERROR);
+    reject(status);
     assertThat(problems.rejections()).isPresent();
   }
 }
