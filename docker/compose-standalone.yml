@@ -1,4 +1,4 @@
-# One node that is a whole cluster: an edge box, or a first look. The image: see docker/Dockerfile.
+# One node that is a whole cluster: an edge, or a first look. The image: see docker/Dockerfile.
 #   docker compose -f docker/compose-standalone.yml up -d
 #   docker compose -f docker/compose-standalone.yml exec sluice sluice cli
 # Data is in the volume; `down` keeps it, `down -v` does not.

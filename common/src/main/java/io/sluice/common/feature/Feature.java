@@ -49,7 +49,7 @@ public enum Feature {
   DELETION_EFFECTS(5, "the record of what a deletion has removed"),
   COMPRESSED_BATCHES(5, "compressed batches of log entries"),
   PRIORITY_LINGER(5, "the sink attribute priority_linger_ms"),
-  CHECKED_JOINS(5, "stored settings in a join, and the return of a forgotten box"),
+  CHECKED_JOINS(5, "stored settings in a join, and the return of a forgotten edge"),
   MANAGED_KINDS(5, "MQTT rules, TTLs, continuous queries and inspections for senders"),
   PROBLEMS(5, "SHOW PROBLEMS, webhooks and silences"),
   RESULT_STATES(5, "RECOMPUTE CONTINUOUS QUERY");

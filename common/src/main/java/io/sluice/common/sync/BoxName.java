@@ -21,10 +21,10 @@ public final class BoxName {
   public static Optional<String> problem(String name) {
     if (!name.matches("[A-Za-z][A-Za-z0-9_]{0,63}")) {
       return Optional.of(
-          "The name of a box must begin with a letter and consist of at most 64 letters, digits and underscores. Choose another one with --name.");
+          "The name of an edge must begin with a letter and consist of at most 64 letters, digits and underscores. Choose another one with --name.");
     }
     return RESERVED.contains(name.toLowerCase(Locale.ROOT))
-        ? Optional.of("A box cannot have the name " + name + ". Choose another one with --name.")
+        ? Optional.of("An edge cannot have the name " + name + ". Choose another one with --name.")
         : Optional.empty();
   }
 

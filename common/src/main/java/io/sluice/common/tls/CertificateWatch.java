@@ -83,8 +83,7 @@ public final class CertificateWatch {
           Duration.between(now, end).toDays());
     } else {
       LOG.error(
-          "the certificate of {} in {} expired at {}, nobody believes it any more:"
-              + " renew it, then LOAD CONFIGURATION",
+          "the certificate of {} in {} expired at {}, so new connections fail. Renew it, and run LOAD CONFIGURATION.",
           current.subject(),
           current.keyStoreName(),
           end);

@@ -39,7 +39,7 @@ record OldBoxesCheck(NodeCertificates certificates, ConfigNodeClient configNode)
     return names.isEmpty()
         ? List.of()
         : List.of(
-            "The client port presents the certificate in key_store_path. These boxes of version 0.4.0 cannot connect if they joined before it was installed: %s%s. Only if SHOW SENDERS lists them as SILENT from now on, remove key_store_path until they are upgraded."
+            "The client port presents the certificate in key_store_path. These edges of version 0.4.0 cannot connect if they joined before it was installed: %s%s. Only if SHOW SENDERS lists them as SILENT from now on, remove key_store_path until they are upgraded."
                 .formatted(
                     String.join(", ", names.subList(0, Math.min(NAMES_MAX, names.size()))),
                     names.size() > NAMES_MAX ? " and others" : ""));
@@ -57,7 +57,7 @@ record OldBoxesCheck(NodeCertificates certificates, ConfigNodeClient configNode)
           .distinct()
           .toList();
     } catch (StatusException e) {
-      LOG.warn("Cannot check the versions of the boxes: {}", e.getMessage());
+      LOG.warn("Cannot check the versions of the edges: {}", e.getMessage());
       return List.of();
     }
   }

@@ -101,9 +101,9 @@ class CorruptFileIT {
         assertThat(receiver.refusal("select s0 from root.db.d"))
             .contains(corrupt.getFileName().toString());
       }
-      assertThat(sender.table("VERIFY PIPE p").rows().toString()).contains("1 rotten file(s)");
+      assertThat(sender.table("VERIFY PIPE p").rows().toString()).contains("1 corrupt file(s)");
       assertThat(sender.table("REPAIR PIPE p").rows().toString())
-          .contains("have taken the place of rotten file")
+          .contains("have replaced corrupt file")
           .contains(corrupt.getFileName().toString());
       killAndStart(receiving);
       assertThat(rows(port)).isEqualTo(before);

@@ -172,7 +172,7 @@ class JoinOutcomesIT {
     eventually(
         () ->
             assertThat(column(box, "SHOW PIPE to_cloud DETAILS", "Cause").toString())
-                .contains("belong to a box"));
+                .contains("belong to an edge"));
     cloud.awaitColumn("SELECT t FROM root.late.line.oven", "Time", "1", "2");
 
     String replacing = cloud.token("name='late', replace=true");

@@ -168,7 +168,7 @@ final class LaterAccess {
     } else if (record instanceof MetadataRecord.UserRightsSet set) {
       return Optional.of("User " + set.user() + " has its latest privileges.");
     } else if (record instanceof MetadataRecord.EnrolmentSet set) {
-      return Optional.of("Box " + set.enrolment().name() + " has joined.");
+      return Optional.of("Edge " + set.enrolment().name() + " has joined.");
     } else if (record instanceof MetadataRecord.JoinTokenGone gone) {
       return Optional.of("Join token " + gone.id() + " is dropped.");
     }

@@ -219,7 +219,7 @@ public final class CorruptFileReplacement {
                 + ", and the file went back to "
                 + corrupt.times().first()
             : "";
-    return "%,d points from the sender have taken the place of rotten file %s%s; what it held and the sender has not any more is gone (the rotten file is kept as %s)"
+    return "%,d points from the sender have replaced corrupt file %s%s. Points that the sender no longer has are lost. The corrupt file is kept as %s"
         .formatted(points, corrupt.path(), lost, kept);
   }
 }

@@ -95,11 +95,11 @@ public final class Repairs implements AutoCloseable {
         SealedFile corrupt = corrupt(region, brought).orElse(null);
         if (corrupt == null) {
           discard(region.stagingFolder(), brought);
-          return Repaired.not("it is not rotten any more, or another replica has it");
+          return Repaired.not("the file is no longer corrupt, or it belongs to another replica");
         }
         if (own == null && kept.size() >= KEPT_MAX) {
           discard(region.stagingFolder(), brought);
-          return Repaired.not("rows of " + KEPT_MAX + " rotten files are being brought already");
+          return Repaired.not(KEPT_MAX + " corrupt files are already being repaired");
         }
         own = kept.computeIfAbsent(key, fresh -> new Kept(region.stagingFolder()));
         own.rows.put(brought.source(), brought);

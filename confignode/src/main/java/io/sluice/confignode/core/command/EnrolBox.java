@@ -84,7 +84,7 @@ public record EnrolBox(
     } else if (token.used() >= token.uses()) {
       throw refused(
           "The join token is used up: it was valid for "
-              + (token.uses() == 1 ? "one box." : token.uses() + " boxes.")
+              + (token.uses() == 1 ? "one edge." : token.uses() + " edges.")
               + NEW_TOKEN);
     } else if (nowMs >= token.expiresAtMs()) {
       throw refused("The join token has expired." + NEW_TOKEN);
@@ -103,17 +103,17 @@ public record EnrolBox(
               .formatted(token.namePattern(), box.name()));
     }
     if (image.identity().filter(own -> own.clusterId().equals(box.clusterId())).isPresent()) {
-      throw refused("A cluster cannot join itself. Run the command at the box.");
+      throw refused("A cluster cannot join itself. Run the command at the edge.");
     }
     if (image.revocations().containsKey(box.clusterId())) {
       throw refused(
-          "This box was revoked. To admit it again, stop it, run ./sluice new-identity, and join with a token that has replace=true.");
+          "This edge was revoked. To admit it again, stop it, run ./sluice new-identity, and join with a token that has replace=true.");
     }
     for (Enrolment other : image.users().joins().enrolments().values()) {
       if (!other.name().equals(box.name())
           && (other.clusterId().equals(box.clusterId()) || other.key().equals(box.key()))) {
         throw refused(
-            "This box has already joined as %s. If it is a copy of that box, stop it and run ./sluice new-identity."
+            "This edge has already joined as %s. If it is a copy of that edge, stop it and run ./sluice new-identity."
                 .formatted(other.name()));
       }
     }
@@ -124,7 +124,7 @@ public record EnrolBox(
     boolean userExists = image.users().users().containsKey(name);
     if (userExists && !hasBoxUser(image)) {
       throw refused(
-          "The name %s belongs to a user of the cloud that is not a box. Choose another one with --name."
+          "The name %s belongs to a user of the cloud that is not an edge. Choose another one with --name."
               .formatted(name));
     }
     boolean taken =
@@ -140,7 +140,7 @@ public record EnrolBox(
                                 || isBelowPrefix(sender.prefix())));
     if (taken && (returning || !token.replaces())) {
       throw refused(
-          "The name %1$s is taken: the cloud has a box or data of that name. Choose another one with --name. To replace that box, use a token from CREATE JOIN TOKEN WITH name='%1$s', replace=true."
+          "The name %1$s is taken: the cloud has an edge or data of that name. Choose another one with --name. To replace that edge, use a token from CREATE JOIN TOKEN WITH name='%1$s', replace=true."
               .formatted(name));
     }
   }

@@ -67,7 +67,7 @@ public record RevokeSender(List<Sender> own, List<Sender> others) implements Com
       } else if (!dropped.contains(user)
           && image.users().joins().enrolments().containsKey(user)
           && own.get(0).peer().certificate().equals(BoxName.subject(user))) {
-        sentences.add("User " + user + " remains for the box that has this name now.");
+        sentences.add("User " + user + " remains for the edge that has this name now.");
       } else if (!dropped.contains(user)
           && (user.equals(User.ROOT) || image.users().users().containsKey(user))) {
         sentences.add(

@@ -32,7 +32,7 @@ public record Enrolment(String name, UUID clusterId, String key, SecretBytes tok
         new Sender.Peer("", name, BoxName.subject(name), ""),
         Pipe.Status.RUNNING,
         Sender.State.BEHIND,
-        "the box has joined, but its pipe has not connected yet",
+        "the edge has joined, but its pipe has not connected yet",
         new Sender.Activity(nowMs, nowMs, 0, null),
         false);
   }

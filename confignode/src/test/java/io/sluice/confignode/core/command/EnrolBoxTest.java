@@ -140,8 +140,8 @@ class EnrolBoxTest {
             List.of()));
     assertRefused(join(1, "root", 1), "cannot have the name");
     assertRefused(join(1, "a.**", 1), "must begin with a letter");
-    assertRefused(join(1, "ann", 1), "not a box");
-    assertRefused(join(1, "wide", 1), "not a box");
+    assertRefused(join(1, "ann", 1), "not an edge");
+    assertRefused(join(1, "wide", 1), "not an edge");
     apply(join(1, "old", 1));
   }
 

@@ -172,9 +172,7 @@ public final class LocalRegionCall implements RegionCall {
       }
     } catch (TimeoutException e) {
       LOG.warn(
-          "Region {}: the others did not say within {} ms that this node leads still",
-          id,
-          BARRIER_MS_MAX);
+          "Region {}: could not confirm leadership with a quorum within {} ms", id, BARRIER_MS_MAX);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException e) {

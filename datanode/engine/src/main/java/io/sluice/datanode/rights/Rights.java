@@ -104,7 +104,7 @@ public final class Rights {
       return privilege
           + " on "
           + path
-          + ", which a sender without a user lacks for the series of boxes";
+          + ", which a sender without a user lacks for the series of enrolled edges";
     }
     return privilege.ofPaths() ? privilege + " on " + path : privilege.name();
   }

@@ -65,6 +65,6 @@ public record AuditLog(String user, String address) {
 
   /** Logs that the user, which is an edge, has enrolled itself. */
   public void joined(String tokenId) {
-    LOG.info("Box {} has joined from {} with token {}", user, address, tokenId);
+    LOG.info("Edge {} has joined from {} with token {}", user, address, tokenId);
   }
 }

@@ -57,7 +57,7 @@ final class UserStatements {
       if (isBox(set.name())) {
         catalog.refresh();
         return new StatementResult.Done(
-            "Box %s cannot send until its sink has this password, or until it joins with a new token."
+            "Edge %s cannot send until its sink has this password, or until it joins with a new token."
                 .formatted(set.name()));
       }
     } else if (statement instanceof UserStatement.Drop drop) {

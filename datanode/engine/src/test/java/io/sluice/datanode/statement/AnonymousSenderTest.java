@@ -24,7 +24,7 @@ class AnonymousSenderTest {
         cluster.sessions(Credentials.of("root", "root")).logInSender(null, null, "127.0.0.1")) {
       session.schema().createDatabase("root.site10");
       assertThatThrownBy(() -> session.schema().createDatabase("root.site1"))
-          .hasMessageContaining("series of boxes");
+          .hasMessageContaining("series of enrolled edges");
       for (String path :
           List.of(
               "root.site1.line.oven.t",
@@ -33,7 +33,7 @@ class AnonymousSenderTest {
               "root.**.t",
               "root.**")) {
         assertThatThrownBy(() -> session.schema().deleteData(List.of(path), TimeRange.ALL), path)
-            .hasMessageContaining("series of boxes");
+            .hasMessageContaining("series of enrolled edges");
       }
       session.schema().deleteDatabases(List.of("root.site10"));
       assertThat(cluster.databases).isEmpty();

@@ -29,7 +29,7 @@ record AuthorityJob(OwnCluster cluster, CloudAuthority authority) implements Req
     String issuer = authority.authority().getSubjectX500Principal().getName();
     return new Report(
         State.DONE,
-        "Boxes can join at %s, port %d. They will trust %s."
+        "Edges can join at %s, port %d. They will trust %s."
             .formatted(
                 String.join(", ", cluster.catalog().catalog().getJoins().getAuthority().getHosts()),
                 authority.port(),

@@ -81,7 +81,7 @@ record CallTls(KeyManager key, TrustManager trust, boolean asBox) {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type)
         throws CertificateException {
-      throw new CertificateException("a box accepts no connections");
+      throw new CertificateException("an edge accepts no connections");
     }
 
     @Override

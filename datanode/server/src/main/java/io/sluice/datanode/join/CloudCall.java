@@ -112,7 +112,7 @@ record CloudCall(HostPort cloud, Optional<HttpProxy> proxy) {
           + ". Use one of these, or add the host at the cloud with ./sluice authority --host";
     }
     return reason.contains("expired at") || reason.contains("not valid before")
-        ? reason + ". Check the clock of this box, which shows " + LocalDate.now(ZoneOffset.UTC)
+        ? reason + ". Check the clock of this edge, which shows " + LocalDate.now(ZoneOffset.UTC)
         : reason;
   }
 

@@ -99,7 +99,7 @@ final class CommandWords {
             : defaultName(clusterName);
     Optional<String> problem =
         name.equals("NAME")
-            ? Optional.of("Replace NAME with the name of this box, such as site17.")
+            ? Optional.of("Replace NAME with the name of this edge, such as site17.")
             : BoxName.problem(name);
     if (problem.isPresent()) {
       throw new RejectedException(problem.get());
@@ -200,7 +200,7 @@ final class CommandWords {
         Files.exists(Path.of("/.dockerenv")) || Files.exists(Path.of("/run/.containerenv"));
     if (container && hostName().filter(host -> host.matches("[0-9a-f]{12}")).isPresent()) {
       throw new RejectedException(
-          "A box in a container needs a name, because its host name is a random ID. Add --name NAME, or give the container a host name.");
+          "An edge in a container needs a name, because its host name is a random ID. Add --name NAME, or give the container a host name.");
     }
     return hostName().map(host -> host.replaceFirst("\\..*", "").replace('-', '_')).orElse("");
   }
@@ -265,7 +265,7 @@ final class CommandWords {
         Stream.concat(addresses, hostName().filter(name -> !name.contains("_")).stream())
             .collect(Collectors.joining(","));
     if (hosts.isEmpty()) {
-      throw new RejectedException("This machine has no address for boxes. Pass one with --host.");
+      throw new RejectedException("This machine has no address for edges. Pass one with --host.");
     }
     return hosts;
   }

@@ -150,7 +150,7 @@ public record EnrolCommands(
     }
     if (result.state() == State.WAITING) {
       err.println(
-          "sluice: The join has not succeeded yet. The box keeps trying in the background, also after a restart, and logs the result in node.log. Another join command replaces this one and its password.");
+          "sluice: The join has not succeeded yet. The edge keeps trying in the background, also after a restart, and logs the result in node.log. Another join command replaces this one and its password.");
       out.println("After the join, unless that user exists: " + user + password);
       return EXIT_PENDING;
     }
@@ -200,7 +200,7 @@ public record EnrolCommands(
       err.println(
           "sluice: SLUICE_dn_rpc_address keeps this node on "
               + configured
-              + ", where boxes cannot reach it. Change the variable and restart the node.");
+              + ", where edges cannot reach it. Change the variable and restart the node.");
       return 0;
     }
     AdoptedSettings.adopt(settings, Parameters.DN_RPC_ADDRESS, address);

@@ -83,7 +83,7 @@ public final class JoinAnswers {
       }
       return JoinMessage.of(
           JoinMessage.Type.REJECTED,
-          "The cloud accepts only a join or a renewal, over TLS and with the key of the box.");
+          "The cloud accepts only a join or a renewal, over TLS and with the key of the edge.");
     } catch (IOException | StatusException e) {
       return JoinMessage.of(JoinMessage.Type.RETRY, FileTrouble.textOf(e));
     }
@@ -227,9 +227,9 @@ public final class JoinAnswers {
     if (box.isEmpty()) {
       return JoinMessage.of(
           JoinMessage.Type.REJECTED,
-          "This box is not enrolled at the cloud: it was revoked or replaced, or its user was dropped. Run ./sluice join with a new token.");
+          "This edge is not enrolled at the cloud: it was revoked or replaced, or its user was dropped. Run ./sluice join with a new token.");
     }
-    LOG.info("Renewed the certificate of box {} at {}", box.get().name(), address);
+    LOG.info("Renewed the certificate of edge {} at {}", box.get().name(), address);
     return authority.certify(key, box.get().name());
   }
 

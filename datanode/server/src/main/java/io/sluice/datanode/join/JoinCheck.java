@@ -17,7 +17,7 @@ import java.util.UUID;
  */
 record JoinCheck(OwnCluster cluster, ManagedCertificates managed, JoinRequest request) {
   private static final String START_OVER =
-      " To start over, run DROP PIPE to_cloud and DROP PIPESINK cloud at this box.";
+      " To start over, run DROP PIPE to_cloud and DROP PIPESINK cloud at this edge.";
 
   /** Makes the checks that do not need the cloud. */
   void ofBox() throws StatusException, RejectedException {
@@ -33,12 +33,12 @@ record JoinCheck(OwnCluster cluster, ManagedCertificates managed, JoinRequest re
         if (managed.isUsedBy(sink)
             && managed.boxName().filter(name -> !name.equals(request.name())).isPresent()) {
           throw new RejectedException(
-              "This box has joined as %1$s. To repeat that join, pass --name %1$s. If this is a copy of that box, run DROP PIPE to_cloud after ./sluice new-identity."
+              "This edge has joined as %1$s. To repeat that join, pass --name %1$s. If this is a copy of that edge, run DROP PIPE to_cloud after ./sluice new-identity."
                   .formatted(managed.boxName().get()));
         }
         if (!sameSink || !PipeScopeConverter.of(pipe).prefix().toString().equals(prefix)) {
           throw new RejectedException(
-              "This box already has a pipe %s that does not send to %s through the sink %s."
+              "This edge already has a pipe %s that does not send to %s through the sink %s."
                       .formatted(BoxName.PIPE, prefix, BoxName.SINK)
                   + START_OVER);
         }
@@ -56,7 +56,7 @@ record JoinCheck(OwnCluster cluster, ManagedCertificates managed, JoinRequest re
     TimePrecision own = cluster.catalog().index().precision();
     if (cloud.precision().filter(own::isFinerThan).isPresent()) {
       throw new RejectedException(
-          "This box stores timestamps in %s, which a cloud in %s cannot accept. Set up the box with timestamp_precision=%s."
+          "This edge stores timestamps in %s, which a cloud in %s cannot accept. Set up the edge with timestamp_precision=%s."
               .formatted(
                   own.plural(), cloud.precision().get().plural(), cloud.precision().get().word()));
     }
@@ -69,7 +69,7 @@ record JoinCheck(OwnCluster cluster, ManagedCertificates managed, JoinRequest re
                     PeerCertificate.hasSigned(issuer, managed.box().orElseThrow().certificate()))
             .isEmpty()) {
       throw new RejectedException(
-          "This box has joined a cloud with another authority than that of the token."
+          "This edge has joined a cloud with another authority than that of the token."
               + START_OVER);
     }
     if (cloud.clusterId().isPresent()) {
@@ -84,7 +84,7 @@ record JoinCheck(OwnCluster cluster, ManagedCertificates managed, JoinRequest re
         .filter(pinned -> !pinned.equals(cloud.toString()))
         .isPresent()) {
       throw new RejectedException(
-          "The sink cloud of this box belongs to another cluster." + START_OVER);
+          "The sink cloud of this edge belongs to another cluster." + START_OVER);
     }
     for (PipeInfo pipe : cluster.pipes()) {
       Optional<UUID> receiver = receiverOf(pipe.getSink());
@@ -93,7 +93,7 @@ record JoinCheck(OwnCluster cluster, ManagedCertificates managed, JoinRequest re
       }
       if (pipe.getName().equals(BoxName.PIPE) && !receiver.orElse(cloud).equals(cloud)) {
         throw new RejectedException(
-            "The pipe %s of this box sends to another cluster, %s."
+            "The pipe %s of this edge sends to another cluster, %s."
                     .formatted(BoxName.PIPE, receiver.get())
                 + START_OVER);
       }
@@ -108,7 +108,7 @@ record JoinCheck(OwnCluster cluster, ManagedCertificates managed, JoinRequest re
 
   private RejectedException inTheWay(PipeInfo pipe, String why) {
     return new RejectedException(
-        "The pipe %1$s %2$s. To replace it, wait until it has sent everything, run DROP PIPE %1$s at this box, and join again. The new pipe then sends the stored data to %3$s."
+        "The pipe %1$s %2$s. To replace it, wait until it has sent everything, run DROP PIPE %1$s at this edge, and join again. The new pipe then sends the stored data to %3$s."
             .formatted(pipe.getName(), why, BoxName.prefix(request.name())));
   }
 }

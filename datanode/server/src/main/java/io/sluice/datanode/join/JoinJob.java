@@ -75,7 +75,7 @@ record JoinJob(OwnCluster cluster, ManagedCertificates managed, MonotonicClock c
       return report(request, pipe, warnings);
     } catch (StatusException e) {
       throw new IOException(
-          "The cloud has enrolled this box, but its pipe is not set up yet: " + e.getMessage(), e);
+          "The cloud has enrolled this edge, but its pipe is not set up yet: " + e.getMessage(), e);
     }
   }
 
@@ -126,7 +126,7 @@ record JoinJob(OwnCluster cluster, ManagedCertificates managed, MonotonicClock c
     String cause = sender.health(number).cause();
     var text =
         new StringBuilder(
-            "This box has joined %s as %s. ".formatted(request.cloud(), request.name()));
+            "This edge has joined %s as %s. ".formatted(request.cloud(), request.name()));
     if (accepted) {
       String patterns = PatternList.join(PipeScopeConverter.of(pipe).selection().patterns());
       text.append(

@@ -58,7 +58,7 @@ final class JoinedPipe {
     this.stored = allowed.isPresent() ? stored : Map.of();
     if (allowed.isEmpty() && !stored.isEmpty()) {
       warnings.add(
-          "The cloud has settings for this box (%s), which apply only with --manage."
+          "The cloud has settings for this edge (%s), which apply only with --manage."
               .formatted(String.join(", ", stored.keySet())));
     }
   }
@@ -170,7 +170,7 @@ final class JoinedPipe {
           .isEmpty()) {
         if (!request.select().isEmpty() && !request.select().equals(patterns)) {
           warnings.add(
-              "--select was ignored, because the cloud has stored a selection for this box. Change it with ALTER SENDERS.");
+              "--select was ignored, because the cloud has stored a selection for this edge. Change it with ALTER SENDERS.");
         }
         return patterns;
       }

@@ -338,7 +338,7 @@ public final class EntryRules {
       return Decision.answer(
           new Refused(
               StatusCode.PIPE_ERROR,
-              "the ledger of "
+              "the checkpoint of source "
                   + write.checkpoint().source()
                   + " belongs to session "
                   + session

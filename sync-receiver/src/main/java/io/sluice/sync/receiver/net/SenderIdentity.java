@@ -185,7 +185,7 @@ final class SenderIdentity {
             Refusal.CREDENTIALS,
             "a sender without a user from "
                 + address
-                + " is refused: its series belong to a box that has joined the receiver. Give the pipe another prefix, or run ./sluice join.");
+                + " is refused: its series belong to an edge that has joined the receiver. Give the pipe another prefix, or run ./sluice join.");
   }
 
   /** Returns whether the sender has proved that it knows a user's password. */

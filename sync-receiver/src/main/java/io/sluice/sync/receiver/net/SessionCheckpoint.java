@@ -170,7 +170,8 @@ final class SessionCheckpoint {
         return;
       }
     }
-    throw new TargetUnavailableException("the ledger is being written by others");
+    throw new TargetUnavailableException(
+        "another session is updating the checkpoint of this source");
   }
 
   private static SourceCheckpoint stopped(SourceCheckpoint checkpoint, SessionHost host) {

@@ -31,7 +31,7 @@ sealed interface SessionOpening {
   long ALL_PIPES = Long.MAX_VALUE;
 
   Refused OVERTAKEN =
-      new Refused(Refusal.SHAKE_AGAIN, "another session wrote the ledger meanwhile");
+      new Refused(Refusal.SHAKE_AGAIN, "another session has updated the checkpoint of this source");
 
   record Refused(Refusal code, String text) implements SessionOpening {}
 

@@ -149,7 +149,7 @@ public final class PipeVerification {
       null,
       null,
       null,
-      "rotten file of %,d bytes at %s: %s"
+      "corrupt file of %,d bytes at %s: %s"
           .formatted(file.lengthBytes(), outcome.receiver(), outcome.repaired().text())
     };
   }
@@ -314,7 +314,7 @@ public final class PipeVerification {
     if (report.corruptFiles() > 0) {
       text.append("; the receiver has ")
           .append(report.corruptFiles())
-          .append(" rotten file(s), whose rows count as missing: REPAIR PIPE brings them back");
+          .append(" corrupt file(s), whose rows count as missing: REPAIR PIPE brings them back");
     }
     if (report.unsettled() > 0) {
       text.append("; ")

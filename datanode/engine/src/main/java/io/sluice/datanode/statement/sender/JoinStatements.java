@@ -99,7 +99,7 @@ public final class JoinStatements {
               && NetUtil.createByteArrayFromIpAddressString(host) != null;
       if (!name && !address) {
         throw TokenAttributes.invalid(
-            "'%s' is not a host name or an IP address. List the hosts at which boxes reach this cluster, without ports, such as 'cloud.example.com,10.0.0.5'."
+            "'%s' is not a host name or an IP address. List the hosts at which edges reach this cluster, without ports, such as 'cloud.example.com,10.0.0.5'."
                 .formatted(host));
       }
     }
@@ -122,7 +122,7 @@ public final class JoinStatements {
     if (Users.hasPassword(cluster.catalog(), "root", "root")) {
       throw new StatusException(
           StatusCode.EXECUTE_ERROR,
-          "A cluster that admits boxes must not have the default password of root. Run ./sluice authority, or ALTER USER root SET PASSWORD.");
+          "A cluster that admits edges must not have the default password of root. Run ./sluice authority, or ALTER USER root SET PASSWORD.");
     }
   }
 
@@ -133,7 +133,7 @@ public final class JoinStatements {
     if (server == null || !catalog.isSetJoins() || !catalog.getJoins().isSetAuthority()) {
       throw new StatusException(
           StatusCode.EXECUTE_ERROR,
-          "This cluster has no authority that could certify boxes. Run ./sluice authority --host HOST on its machine, or CREATE AUTHORITY WITH hosts='HOST'.");
+          "This cluster has no authority that could certify edges. Run ./sluice authority --host HOST on its machine, or CREATE AUTHORITY WITH hosts='HOST'.");
     }
     Token token = Token.draw(server.authority().getPublicKey());
     var stored =

@@ -37,7 +37,7 @@ record TokenAttributes(
     }
     Optional<String> reserved = name.contains("*") ? Optional.empty() : BoxName.problem(name);
     if (reserved.isPresent()) {
-      throw invalid("A box cannot have the name " + name + ".");
+      throw invalid("An edge cannot have the name " + name + ".");
     }
     String replace = given.getOrDefault("replace", "false").toLowerCase(Locale.ROOT);
     if (!replace.equals("true") && !replace.equals("false")) {
@@ -45,7 +45,7 @@ record TokenAttributes(
     }
     if (replace.equals("true") && !given.containsKey("name")) {
       throw invalid(
-          "replace=true requires the name of the box that may be replaced, such as name='site17'.");
+          "replace=true requires the name of the edge that may be replaced, such as name='site17'.");
     }
     return new TokenAttributes(
         expiry(given.getOrDefault("expires", "24h"), nowMs),

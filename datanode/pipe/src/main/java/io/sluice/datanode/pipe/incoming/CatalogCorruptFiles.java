@@ -107,7 +107,7 @@ final class CatalogCorruptFiles implements CorruptFiles {
           "database " + database + ": cannot convert the timestamps of the rows: " + e.getMessage(),
           e);
     }
-    return Repaired.not("there is no such region any more");
+    return Repaired.not("the region no longer exists");
   }
 
   private void stage(RegionAccess region, Path rows, String name)
