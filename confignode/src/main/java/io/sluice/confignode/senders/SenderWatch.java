@@ -186,7 +186,7 @@ final class SenderWatch {
           survey.epochMs() - lagMs);
     }
     if (current) {
-      // The series of a new edge's summaries do not exist before the first run.
+      // At a new edge, even the first run of a query may find no rows to summarize.
       boolean awaitsSummaries =
           activity.lastDataMs() == 0
               && survey.epochMs() - activity.firstContactMs() < 2_000L * summarySeconds;

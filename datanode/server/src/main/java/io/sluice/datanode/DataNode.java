@@ -128,6 +128,7 @@ public final class DataNode implements AutoCloseable {
     startMaintenance(pipes, unknown);
     BackgroundTasks tasks = resources.add(new BackgroundTasks(cluster.nodeId(), WallClock.SYSTEM));
     Engine engine = engine(pipes, tasks);
+    pipes.expect(engine.awaitedResults());
     node.reconfiguration.onReload(
         (fresh, dryRun) -> {
           if (!dryRun) {

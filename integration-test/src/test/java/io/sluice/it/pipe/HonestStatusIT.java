@@ -103,7 +103,17 @@ class HonestStatusIT {
         .contains("BOOLEAN");
     assertThat(meters(edge).sum("sluice_node_problem", "kind=\"continuous_query\"")).isEqualTo(1);
 
-    run(edge, "DROP CQ counts", "ALTER PIPE p FROM (SELECT plant.** FROM root)");
+    // The selection is valid while a query is about to create its series, and no other one is.
+    run(
+        edge,
+        "DROP CQ counts",
+        "CREATE CQ rare RESAMPLE EVERY 1d BOUNDARY %d BEGIN SELECT avg(v) INTO root.plnt.d(v) FROM root.plant.d GROUP BY (1d) END"
+            .formatted(System.currentTimeMillis() - 3_600_000));
+    eventually(() -> assertThat(column(edge, "SHOW PIPES", "Message")).containsExactly("NORMAL"));
+    run(edge, "ALTER PIPE p FROM (SELECT plnat.** FROM root)");
+    eventually(() -> assertThat(column(edge, "SHOW PIPES", "Message")).containsExactly("WARN"));
+
+    run(edge, "DROP CQ rare", "ALTER PIPE p FROM (SELECT plant.** FROM root)");
     run(edge, "ALTER PIPESINK cloud (priority='root.plant.alarm.**, root.plant.d')");
     eventually(
         () ->

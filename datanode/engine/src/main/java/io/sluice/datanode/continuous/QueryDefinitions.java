@@ -1,5 +1,7 @@
 package io.sluice.datanode.continuous;
 
+import io.sluice.common.continuous.ResultState;
+import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.ContinuousQueriesResp;
 import io.sluice.common.rpc.ContinuousQueryInfo;
 import io.sluice.common.status.StatusException;
@@ -85,6 +87,23 @@ public final class QueryDefinitions {
     Known before = known;
     return update(before, configNode.probe(node -> node.getContinuousQueries(before.version())))
         .graph();
+  }
+
+  /** Returns whether a pattern can match a target of a query that still waits for its first run. */
+  public boolean awaitFirstResults(List<PathPattern> patterns) throws StatusException {
+    ContinuousQueriesResp answer = configNode.probe(node -> node.getContinuousQueries(0));
+    RemoteFailure.check(answer.getStatus());
+    List<PathPattern> selected = patterns.stream().map(Footprint::unquoted).toList();
+    for (ContinuousQueryInfo query : answer.getQueries()) {
+      if (!query.isSetLastError()
+          && QueryTable.resultsOf(query).stage() == ResultState.Stage.CREATED
+          && footprint(query).stream()
+              .flatMap(footprint -> footprint.targets().stream())
+              .anyMatch(target -> selected.stream().anyMatch(target::overlaps))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private Known update(Known before, ContinuousQueriesResp answer) throws StatusException {

@@ -11,6 +11,7 @@ import io.sluice.datanode.continuous.StartedRuns;
 import io.sluice.datanode.management.DirectiveExecutor;
 import io.sluice.datanode.management.Inspections;
 import io.sluice.datanode.membership.ConfigNodeClient;
+import io.sluice.datanode.pipe.AwaitedSeries;
 import io.sluice.datanode.query.user.CatalogFunctions;
 import io.sluice.datanode.query.user.JarFolder;
 import io.sluice.datanode.query.user.WindowRows;
@@ -108,6 +109,11 @@ public final class Engine {
             clock);
     writer.onCoarserUnit(sessions.writeProblems()::coarserUnit);
     return sessions;
+  }
+
+  /** Returns the series that new continuous queries will create. */
+  public AwaitedSeries awaitedResults() {
+    return queryDefinitions::awaitFirstResults;
   }
 
   /** Creates the runner of continuous queries, which the caller must close. */

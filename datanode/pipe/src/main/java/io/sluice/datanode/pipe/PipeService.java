@@ -262,6 +262,11 @@ public final class PipeService implements AutoCloseable {
     return sender.budgets();
   }
 
+  /** Keeps a selection of these series from being reported as a mistake. */
+  public void expect(AwaitedSeries series) {
+    selections.expect(series);
+  }
+
   public SyncSender sender() {
     return sender;
   }

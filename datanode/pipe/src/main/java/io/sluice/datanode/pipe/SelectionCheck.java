@@ -57,6 +57,7 @@ final class SelectionCheck implements AutoCloseable {
   private final MonotonicClock clock;
   private final Lane lane = Lane.serial("sync-selection");
   private final Map<Long, Checked> checked = new HashMap<>();
+  private volatile AwaitedSeries awaited = patterns -> false;
 
   private record Checked(PipeSelection selection, BacklogOrder order, long untilMs) {}
 
@@ -80,6 +81,10 @@ final class SelectionCheck implements AutoCloseable {
     lane.repeat(TICK_MS, TICK_MS, this::checkDuePipes);
   }
 
+  void expect(AwaitedSeries series) {
+    awaited = series;
+  }
+
   private void checkDuePipes() {
     List<PipeSpec> running = pipes.get();
     checked.keySet().retainAll(running.stream().map(PipeSpec::number).toList());
@@ -101,7 +106,9 @@ final class SelectionCheck implements AutoCloseable {
     try {
       // A pipe that sends everything is merely idle while the cluster is empty.
       boolean matched =
-          selection.patterns().equals(PipeSelection.ALL.patterns()) || matchesSeries(selection);
+          selection.patterns().equals(PipeSelection.ALL.patterns())
+              || matchesSeries(selection)
+              || awaited.overlap(selection.patterns());
       findings.accept(pipe.number(), matched ? checkPriorities(order) : NO_SERIES);
       long pauseMs = PAUSE_FACTOR * (clock.nowMs() - beganMs);
       checked.put(
