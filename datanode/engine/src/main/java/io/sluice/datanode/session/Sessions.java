@@ -3,6 +3,7 @@ package io.sluice.datanode.session;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.common.memory.HeapBudget;
 import io.sluice.common.net.LogText;
+import io.sluice.common.net.RefusalLog;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
@@ -33,6 +34,7 @@ public final class Sessions {
   private final SeriesDefinitions definitions;
   private final SessionLimiter limiter;
   private final RejectedWrites rejectedWrites;
+  private final RefusalLog refusedLogins;
   private final MonotonicClock clock;
   private final HeapBudget decoding;
   private final HeapBudget executing;
@@ -70,6 +72,7 @@ public final class Sessions {
     this.definitions = new SeriesDefinitions(services.storage());
     this.limiter = new SessionLimiter(options.sessionsMax(), clock);
     this.rejectedWrites = new RejectedWrites(registry, clock);
+    this.refusedLogins = new RefusalLog(clock);
     this.clock = clock;
     this.decoding = RequestCosts.budget(options.heapBytes());
     this.executing = RequestCosts.budget(options.heapBytes());
@@ -91,7 +94,13 @@ public final class Sessions {
       account = services.credentials().login(user, password, address);
     } catch (StatusException e) {
       String name = LogText.sanitize(user, LOGGED_NAME_CHARS_MAX);
-      LOG.warn("Login of '{}' from {} refused: {}", name, address, e.getMessage());
+      if (refusedLogins.isNews(address + " " + name)) {
+        LOG.warn(
+            "Login of '{}' from {} refused: {} (logged at most once a minute)",
+            name,
+            address,
+            e.getMessage());
+      }
       throw e;
     }
     limiter.acquire();

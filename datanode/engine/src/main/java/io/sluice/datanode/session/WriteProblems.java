@@ -76,6 +76,14 @@ public final class WriteProblems {
     }
   }
 
+  /** Records the failed login of a client that connects only in order to write. */
+  public synchronized void refusedPublisher(String address, int status) {
+    temporary.add(
+        () ->
+            "logins of an MQTT client from %s are rejected with status %d%s"
+                .formatted(address, status, meaning(status)));
+  }
+
   synchronized void implausibleTime(String user, String address, String cause) {
     implausible.add(() -> "in a write of user %s from %s, %s".formatted(user, address, cause));
   }
@@ -105,6 +113,7 @@ public final class WriteProblems {
       case StatusCode.ILLEGAL_PATH -> ": a path is invalid";
       case StatusCode.SERIES_LIMIT -> ": the limit of series is reached";
       case StatusCode.OUT_OF_TTL -> ": they are older than the TTL";
+      case StatusCode.WRONG_PASSWORD -> ": the user name or the password is wrong";
       case StatusCode.NO_PERMISSION -> ": the user lacks a privilege";
       case StatusCode.WRITE_REJECTED -> ": the node is overloaded";
       default -> "";

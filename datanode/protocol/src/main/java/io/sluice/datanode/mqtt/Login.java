@@ -11,6 +11,7 @@ record Login(Session session, StatusException failure) {
     try {
       return new Login(context.sessions().logIn(user, password, address, ZoneOffset.UTC), null);
     } catch (StatusException e) {
+      context.sessions().writeProblems().refusedPublisher(address, e.code());
       return new Login(null, e);
     }
   }

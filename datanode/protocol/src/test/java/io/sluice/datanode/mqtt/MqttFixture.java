@@ -36,7 +36,9 @@ abstract class MqttFixture {
   final Set<String> droppedUsers = ConcurrentHashMap.newKeySet();
   final AtomicLong nowMs = new AtomicLong(NOW_MS);
   final AtomicLong elapsedMs = new AtomicLong();
-  final Sessions sessions = cluster.sessions(new NameIsPassword());
+  final Sessions sessions =
+      cluster.sessions(
+          new NameIsPassword(), new Sessions.Options(1_000, LONG_TIMEOUT_MS), elapsedMs::get);
   final List<AutoCloseable> opened = new ArrayList<>();
   final NodeProblems problems = new NodeProblems();
   int syncWindowMs;

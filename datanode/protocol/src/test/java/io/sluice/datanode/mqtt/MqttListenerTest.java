@@ -14,6 +14,9 @@ import static io.sluice.datanode.mqtt.MqttPeer.release;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.mqtt.MqttConnAckVariableHeader;
 import io.netty.handler.codec.mqtt.MqttMessage;
@@ -27,6 +30,7 @@ import io.sluice.common.rights.Privilege;
 import io.sluice.common.status.StatusCode;
 import io.sluice.datanode.routing.FakeRegionAccess;
 import io.sluice.datanode.rpc.PortSecurity;
+import io.sluice.datanode.session.Sessions;
 import io.sluice.storage.region.ApplyResult;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -37,6 +41,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.slf4j.LoggerFactory;
 
 /** MQTT clients against a real port. */
 @Tag("input")
@@ -324,6 +329,28 @@ class MqttListenerTest extends MqttFixture {
     client.expect(CONNACK);
     client.expectClosed();
     assertThat(cluster.databases).isEmpty();
+  }
+
+  @Test
+  void loginsThatKeepFailingAreAProblemAndAreLoggedOnceAMinute() throws Exception {
+    var logger = (Logger) LoggerFactory.getLogger(Sessions.class);
+    var log = new ListAppender<ILoggingEvent>();
+    log.start();
+    logger.addAppender(log);
+    opened.add(() -> logger.detachAppender(log));
+
+    for (int attempt = 0; attempt < 5; attempt++) {
+      assertThat(sessions.writeProblems().rejections()).isEmpty();
+      elapsedMs.addAndGet(20_000);
+      MqttPeer client = open();
+      client.sendBytes(client.encode(login(MQTT_3_1_1, "root").password(new byte[1]).build()));
+      client.expect(CONNACK);
+      client.expectClosed();
+    }
+
+    assertThat(sessions.writeProblems().rejections().orElseThrow())
+        .contains("MQTT", "127.0.0.1", "password");
+    assertThat(log.list).hasSize(2);
   }
 
   @Test
