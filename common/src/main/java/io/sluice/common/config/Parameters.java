@@ -113,7 +113,7 @@ public final class Parameters {
           "127.0.0.1/32",
           AT_LOAD_CONFIGURATION,
           "At the cloud, the networks from which edges may connect, such as"
-              + " 192.168.0.0/16. If the list is empty, no edge is accepted. It does not"
+              + " 192.168.0.0/16. If the list is empty, only enrolled edges are accepted. It does not"
               + " apply to SQL clients.");
   public static final Parameter<String> PROXY_PROTOCOL_ADDRESSES =
       listed(

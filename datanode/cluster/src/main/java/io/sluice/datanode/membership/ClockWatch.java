@@ -1,5 +1,6 @@
 package io.sluice.datanode.membership;
 
+import io.sluice.common.problem.Durations;
 import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.TrustedTime;
@@ -7,7 +8,6 @@ import io.sluice.common.time.WallClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -86,11 +86,10 @@ public final class ClockWatch implements AutoCloseable {
       return;
     }
     LOG.warn(
-        "The system clock {} {} and is not trusted before it has run without a step for {}: until"
-            + " then {}",
+        "The system clock {} {}. TTLs use it after it has run for {} without jumping. Until then, {}",
         stepped ? "was set to" : "reads",
         Instant.ofEpochMilli(now.wallMs()),
-        Duration.ofMillis(steadyMs),
+        Durations.roughly(steadyMs),
         now.trustedMs() == TrustedTime.UNKNOWN
             ? "no point is left out of a pipe or removed because of a TTL"
             : "points expire as of " + Instant.ofEpochMilli(now.trustedMs()));
