@@ -90,7 +90,7 @@ public final class QueryDefinitions {
   }
 
   /** Returns whether a pattern can match a target of a query that still waits for its first run. */
-  public boolean awaitFirstResults(List<PathPattern> patterns) throws StatusException {
+  public boolean overlapsPendingTargets(List<PathPattern> patterns) throws StatusException {
     ContinuousQueriesResp answer = configNode.probe(node -> node.getContinuousQueries(0));
     RemoteFailure.check(answer.getStatus());
     List<PathPattern> selected = patterns.stream().map(Footprint::unquoted).toList();

@@ -113,7 +113,7 @@ public final class Engine {
 
   /** Returns the series that new continuous queries will create. */
   public AwaitedSeries awaitedResults() {
-    return queryDefinitions::awaitFirstResults;
+    return queryDefinitions::overlapsPendingTargets;
   }
 
   /** Creates the runner of continuous queries, which the caller must close. */
