@@ -71,7 +71,7 @@ public final class NamedRpcType implements RpcType {
                           .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
                           .keepAliveTimeout(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
                           .intercept(new DurableReplies(server, transport))
-                          .intercept(new StartedGroupsOnly(server)))
+                          .intercept(new RequestCheck(server)))
               .setServerSslContextForClient(ends.connecting())
               .build();
       return new NamedRpc(services, server, transport);

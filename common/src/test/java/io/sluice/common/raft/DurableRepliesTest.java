@@ -1,6 +1,7 @@
 package io.sluice.common.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.net.NodeTls;
@@ -111,10 +112,11 @@ class DurableRepliesTest {
     found(leader, voter);
     votersDisk = new CompletableFuture<>();
     resources.push(() -> votersDisk.complete(null));
-    var first = appendFirstEntry(leader, voter);
+    var first = appendFirstEntry(leader, peer(voter));
     await().until(() -> voter.getDivision(id).getRaftLog().getNextIndex() == 1);
 
-    AppendEntriesReplyProto repeated = appendFirstEntry(leader, voter).get(30, TimeUnit.SECONDS);
+    AppendEntriesReplyProto repeated =
+        appendFirstEntry(leader, peer(voter)).get(30, TimeUnit.SECONDS);
 
     assertThat(repeated.getResult()).isEqualTo(AppendResult.INCONSISTENCY);
     votersDisk.complete(null);
@@ -122,9 +124,8 @@ class DurableRepliesTest {
   }
 
   private CompletableFuture<AppendEntriesReplyProto> appendFirstEntry(
-      RaftServer from, RaftServer to) {
-    ManagedChannel channel =
-        NettyChannelBuilder.forTarget(peer(to).getAddress()).usePlaintext().build();
+      RaftServer from, RaftPeer to) {
+    ManagedChannel channel = NettyChannelBuilder.forTarget(to.getAddress()).usePlaintext().build();
     resources.push(channel::shutdownNow);
     CompletableFuture<AppendEntriesReplyProto> reply = new CompletableFuture<>();
     RaftServerProtocolServiceGrpc.newStub(channel)
@@ -171,6 +172,19 @@ class DurableRepliesTest {
     new VoteAndMembers(log).restore(0);
 
     assertThat(Files.readAllLines(vote)).contains("term=" + term, "votedFor=candidate");
+  }
+
+  @Test
+  void anEntryForAnotherServerIsRejected() throws Exception {
+    RaftServer leader = server("candidate", 600_000, false);
+    RaftServer voter = server("voter", 600_000, false);
+    found(leader, voter);
+    assertThatThrownBy(
+            () ->
+                appendFirstEntry(leader, RaftPeer.newBuilder(peer(voter)).setId("moved").build())
+                    .get(30, TimeUnit.SECONDS))
+        .hasMessageContaining("is for moved");
+    assertThat(voter.getDivision(id).getRaftLog().getNextIndex()).isZero();
   }
 
   private RaftServer elect() throws IOException {
