@@ -140,7 +140,7 @@ final class CertificateRenewer {
     failure = "";
     retryMs = FIRST_RETRY_MS;
     LOG.info(
-        "Renewed the certificate of this edge until {}", managed.box().orElseThrow().expiresAt());
+        "Renewed the certificate of this box until {}", managed.box().orElseThrow().expiresAt());
   }
 
   private Optional<JoinMessage> enrolAgain(CloudCall call, TlsIdentity box, KeyFile.Content key)
@@ -184,7 +184,7 @@ final class CertificateRenewer {
   private void warn(Exception cause) {
     String text = FileTrouble.textOf(cause);
     if (!text.equals(failure)) {
-      LOG.warn("Cannot renew the certificate of this edge yet: {}", text);
+      LOG.warn("Cannot renew the certificate of this box yet: {}", text);
     }
     failure = text;
   }
