@@ -665,6 +665,8 @@ struct RegisterConfigNodeResp {
   4: optional list<ConfigNodeLocation> configNodes
   /** The values of SET CONFIGURATION that a new node takes over. Absent before 0.4.0. */
   5: optional map<string, string> settings
+  /** With a refusal: the node was removed from this cluster. Since 0.5.0. */
+  6: optional bool removed
 }
 
 /** The highest versions that a DataNode has ever received. */
@@ -697,6 +699,8 @@ struct RegisterDataNodeResp {
   6: optional list<string> sharedLogs
   /** The values of SET CONFIGURATION that a new node takes over. Absent before 0.4.0. */
   7: optional map<string, string> settings
+  /** With a refusal: the node was removed from this cluster. Since 0.5.0. */
+  8: optional bool removed
 }
 
 struct NodeState {
@@ -912,6 +916,14 @@ struct LogSplitReq {
   4: required list<DataNodeLocation> peers
 }
 
+/** A disk of a DataNode. Both sizes are without the space that rows in memory need. */
+struct DiskLoad {
+  /** What can be added before it rejects writes; negative if it is beyond that limit. */
+  1: required i64 roomBytes
+  2: required i64 freeBytes
+  3: required set<string> logs
+}
+
 /** What a DataNode stores. */
 struct NodeLoadResp {
   1: required Status status
@@ -927,6 +939,11 @@ struct NodeLoadResp {
   6: optional i64 logBytesMax
   /** The logs that have a region which does not serve here. */
   7: optional set<string> impairedLogs
+  /** The disks that work, and their size together. Since 0.5.0. */
+  8: optional list<DiskLoad> disks
+  9: optional i64 sizeBytes
+  /** The rows in memory of each region. Since 0.5.0. */
+  10: optional map<string, i64> memtableBytes
 }
 
 /** A row of SHOW BALANCER. */
@@ -1005,6 +1022,8 @@ struct BalancerResp {
 service ConfigNodeService {
   /** Who listens here; every ConfigNode answers, leading or not. */
   IdentityResp identify()
+  /** Succeeds if this node can open a connection to that ConfigNode and gets an answer; code 306 if not. Since 0.5.0. */
+  Status callBack(1: string clusterId, 2: i32 nodeId)
   /** Success from the leader; the others say NOT_LEADER, like to everything below. */
   Status lead()
   RegisterConfigNodeResp registerConfigNode(1: RegisterConfigNodeReq req)
@@ -1776,6 +1795,8 @@ service DataNodeService {
   SharedRegionsResp sharedRegions(1: string logUuid)
   /** How many regions of the log this node could not serve as its leader; the largest i32 if the log is not open. Since 0.4.0. */
   i32 unservedRegions(1: string logUuid)
+  /** Whether this node can open a connection to that DataNode and gets an answer. Since 0.5.0. */
+  bool callBack(1: i32 nodeId)
   /** Of a region, or of a shared log: that one's holds nothing but where the log begins. */
   RegionImageResp openRegionImage(1: string regionUuid)
   FileChunkResp readRegionImage(1: i64 imageId, 2: string name, 3: i64 offset, 4: i32 lengthMax)

@@ -5,6 +5,7 @@ import io.sluice.common.config.HostPort;
 import io.sluice.common.credential.Verifier;
 import io.sluice.common.net.InternalServer;
 import io.sluice.common.node.NodeConfiguration;
+import io.sluice.common.node.NodeFault;
 import io.sluice.common.rpc.ConfigNodeService;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.thread.Backoff;
@@ -33,7 +34,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.thrift.TProcessor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,7 +58,10 @@ public final class ConfigNode implements AutoCloseable {
   private MetadataGroup group;
   private volatile TProcessor processor;
   private final long processId = new SecureRandom().nextLong();
-  private volatile Consumer<String> refused = line -> close();
+  private ConfigNodeHandler handler;
+  private List<HostPort> dataNodeSeeds = List.of();
+  private volatile NodeFault refused = line -> close();
+  private volatile boolean rejected;
   private NodeConfiguration configuration = NodeConfiguration.NONE;
   private volatile boolean closed;
 
@@ -87,6 +91,15 @@ public final class ConfigNode implements AutoCloseable {
   /** Before {@link #start}: what LOAD CONFIGURATION reads again here. */
   void configuredBy(NodeConfiguration files) {
     configuration = files;
+  }
+
+  /** Before {@link #start}: the ConfigNodes that the configuration names for DataNodes. */
+  void alsoLookAt(List<HostPort> nodes) {
+    dataNodeSeeds = nodes;
+  }
+
+  MetadataGroup group() {
+    return group;
   }
 
   /**
@@ -124,13 +137,23 @@ public final class ConfigNode implements AutoCloseable {
                 options.tls(),
                 (in, out) -> processor.process(in, out)));
     int raftPort = raftPort(known);
-    boolean initialMember = known.isEmpty() && foundsCluster();
+    List<HostPort> seeds =
+        known.isEmpty() && foundsCluster()
+            ? Founding.existing(otherConfigNodes(), options.tls())
+            : options.seeds();
+    boolean initialMember = known.isEmpty() && seeds.isEmpty();
+    // No cluster can know a port that was chosen just now.
+    Optional<Founding> founding =
+        initialMember && options.internalPort() != 0
+            ? Optional.of(new Founding())
+            : Optional.empty();
+    founding.ifPresent(listener -> serve(listener.service()));
     identity =
         known.isPresent()
             ? known.get()
             : initialMember
                 ? new NodeIdentity(UUID.randomUUID(), options.clusterName(), 0, raftPort)
-                : join(raftPort);
+                : join(seeds, raftPort);
     if (identity.raftPort() != raftPort) {
       identity =
           new NodeIdentity(
@@ -140,7 +163,11 @@ public final class ConfigNode implements AutoCloseable {
       folder.write(identity);
     }
     Leading leading = startGroup(folder, raftPort);
-    server.start();
+    if (founding.isPresent()) {
+      awaitMembership(leading);
+      completeFounding(founding.get(), folder);
+    }
+    serve(handler);
     Runnable watch = () -> watch(known.isPresent());
     Lane addresses = Lane.serial("confignode-addresses");
     if (known.isPresent()) {
@@ -164,6 +191,37 @@ public final class ConfigNode implements AutoCloseable {
         identity.clusterId(),
         options.host(),
         server.port());
+  }
+
+  private void serve(ConfigNodeService.Iface service) {
+    boolean first = processor == null;
+    processor = new ConfigNodeService.Processor<>(service);
+    if (first) {
+      server.start();
+    }
+  }
+
+  /** A list for DataNodes that lacks this node may be about another cluster. */
+  private List<HostPort> otherConfigNodes() {
+    return Stream.of(options.seeds(), dataNodeSeeds)
+        .filter(nodes -> nodes.contains(internal()))
+        .flatMap(List::stream)
+        .filter(node -> !node.equals(internal()))
+        .distinct()
+        .toList();
+  }
+
+  private void completeFounding(Founding founding, NodeFolder folder)
+      throws IOException, InterruptedException {
+    if (!founding.complete(handler)) {
+      close();
+      folder.discard(identity.clusterId());
+      throw new IOException(
+          ("%s has no metadata, but the nodes of a running cluster expect a ConfigNode at %s, so no second cluster is created."
+                  + " Mount or restore the directory. If it is lost, run REMOVE CONFIGNODE, and name another ConfigNode in cn_target_config_node_list."
+                  + " To create a new cluster, stop the old nodes first. See docs/operate/recovery.md.")
+              .formatted(options.folder(), internal()));
+    }
   }
 
   private void checkName(Optional<NodeIdentity> known) throws IOException {
@@ -198,12 +256,13 @@ public final class ConfigNode implements AutoCloseable {
     }
   }
 
-  private NodeIdentity join(int raftPort) throws IOException, InterruptedException {
+  private NodeIdentity join(List<HostPort> seeds, int raftPort)
+      throws IOException, InterruptedException {
     ConfigNodeMember self = member(NodeCommand.NO_ID, raftPort);
     try (Joining joining = new Joining(options.tls(), clock)) {
       Joining.Joined joined =
           joining.register(
-              options.seeds(),
+              seeds,
               options.clusterName(),
               ImageConverter.location(self),
               null,
@@ -251,14 +310,13 @@ public final class ConfigNode implements AutoCloseable {
     open(group);
     Decider decider = open(new Decider(group, wallClock, tuning.statementTimeoutMs()));
     leading.attach(identity.clusterId(), group, decider);
-    processor =
-        new ConfigNodeService.Processor<>(
-            new ConfigNodeHandler(
-                new ConfigNodeHandler.Self(identity.nodeId(), processId),
-                group,
-                leading::duties,
-                new Variables(options.dataReplicationFactor(), options.diskSpaceWarningThreshold()),
-                configuration));
+    handler =
+        new ConfigNodeHandler(
+            new ConfigNodeHandler.Self(identity.nodeId(), processId),
+            group,
+            leading::duties,
+            new Variables(options.dataReplicationFactor(), options.diskSpaceWarningThreshold()),
+            configuration);
     ConfigNodeMeters.register(registry, group, leading);
     decider.start();
     group.start();
@@ -267,7 +325,7 @@ public final class ConfigNode implements AutoCloseable {
 
   private void awaitLeader() throws InterruptedException {
     if (!Backoff.within(clock, LEADER_MS_MAX, POLL_MS)
-        .await(() -> closed || group.members().leaderNodeId().isPresent())) {
+        .await(() -> closed || rejected || group.members().leaderNodeId().isPresent())) {
       LOG.warn("no majority of the ConfigNodes is up: waiting for them");
     }
   }
@@ -306,7 +364,8 @@ public final class ConfigNode implements AutoCloseable {
       nodeAddresses.keep(restarted, () -> closed);
     } catch (RegistrationRefusedException e) {
       LOG.error("this ConfigNode is not part of the cluster: {}", e.getMessage());
-      refused.accept(e.getMessage());
+      rejected = true;
+      refused.refused(e.getMessage(), e.removed);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -317,7 +376,7 @@ public final class ConfigNode implements AutoCloseable {
    * it was removed, or another process is this node. By default the node is closed. Set before
    * {@link #start()}.
    */
-  public void whenRefused(Consumer<String> end) {
+  public void whenRefused(NodeFault end) {
     refused = end;
   }
 

@@ -47,9 +47,11 @@ public final class ConfigNodeRole implements NodeRole {
       var lastStop = new LastStop(settings.belowHome(""));
       lastStop.delete();
       ConfigNode node = new ConfigNode(options(settings, certificates.tls()), metrics.registry());
-      node.whenRefused(fault::end);
+      node.whenRefused(fault);
+      node.alsoLookAt(settings.get(Parameters.DN_TARGETS));
       node.configuredBy(NodeConfiguration.of(reconfiguration));
       node.start();
+      metrics.readiness().started(node.group()::unreadiness);
       started = true;
       return new Running(node, metrics, certificates, lastStop);
     } catch (IOException e) {
@@ -91,6 +93,8 @@ public final class ConfigNodeRole implements NodeRole {
     @Override
     public void close() throws IOException {
       boolean summarizes = !node.image().continuousQueries().isEmpty();
+      metrics.readiness().stopping();
+      node.group().handOver();
       node.close();
       metrics.close();
       certificates.close();

@@ -77,8 +77,9 @@ final class Joining implements AutoCloseable {
           if (code == StatusCode.SUCCESS) {
             return new Joined(
                 UUID.fromString(answer.getClusterId()), answer.getNodeId(), answer.getSettings());
-          } else if (code == StatusCode.ILLEGAL_PARAMETER) {
-            throw new RegistrationRefusedException(answer.getStatus().getMessage());
+          } else if (code == StatusCode.ILLEGAL_PARAMETER && speaksFor(node, clusterId)) {
+            throw new RegistrationRefusedException(
+                answer.getStatus().getMessage(), answer.isRemoved());
           } else if (answer.getStatus().isSetLeader()) {
             toAsk.push(answer.getStatus().getLeader());
           }
@@ -92,6 +93,15 @@ final class Joining implements AutoCloseable {
     }
     throw new IOException(
         "no leading ConfigNode among " + nodes + " answered in " + timeoutMs + " ms: " + last);
+  }
+
+  /** Another cluster at the address of a member must not end this node. */
+  private boolean speaksFor(Endpoint node, UUID clusterId) throws TException {
+    return clusterId == null
+        || clients
+            .callIdempotent(node, client -> client.identify())
+            .getClusterId()
+            .equals(clusterId.toString());
   }
 
   @Override

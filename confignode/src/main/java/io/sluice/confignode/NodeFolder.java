@@ -98,6 +98,13 @@ final class NodeFolder implements AutoCloseable {
     return MetadataGroup.isStoredIn(raftFolder(), clusterId);
   }
 
+  /** Removes a cluster that was created just now and has served nobody. */
+  void discard(UUID clusterId) throws IOException {
+    DurableFiles.deleteTree(raftFolder().resolve(clusterId.toString()));
+    Files.delete(folder.resolve(IDENTITY));
+    DurableFiles.syncFolder(folder);
+  }
+
   Path raftFolder() {
     return folder.resolve("raft");
   }

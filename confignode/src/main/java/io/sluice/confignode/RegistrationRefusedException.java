@@ -6,10 +6,14 @@ import java.io.IOException;
 final class RegistrationRefusedException extends IOException {
   private static final long serialVersionUID = 1;
 
+  /** Whether the cluster has removed this node. */
+  final boolean removed;
+
   /**
    * @param line for the operator: why, and what to do
    */
-  RegistrationRefusedException(String line) {
+  RegistrationRefusedException(String line, boolean removed) {
     super(line);
+    this.removed = removed;
   }
 }

@@ -15,6 +15,7 @@ import io.sluice.common.rpc.FeedDetails;
 import io.sluice.common.rpc.FeedDetailsResp;
 import io.sluice.common.rpc.HeartbeatReq;
 import io.sluice.common.rpc.HeartbeatResp;
+import io.sluice.common.rpc.NodeLoadResp;
 import io.sluice.common.rpc.PartRegionResp;
 import io.sluice.common.rpc.PipeInfo;
 import io.sluice.common.rpc.PipeOperation;
@@ -41,6 +42,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 
 /**
  * A DataNode as the ConfigNode sees it: its internal service over real Thrift, remembering what it
@@ -166,6 +168,16 @@ final class FakeDataNode implements AutoCloseable {
       return reportsFeatureLevel()
           ? answer.setFeatureLevel(featureLevel).setClusterFeatureLevel(clusterFeatureLevel)
           : answer;
+    }
+    if (method.equals("nodeLoad")) {
+      return new NodeLoadResp(OK)
+          .setRegionBytes(Map.of())
+          .setImpairedLogs(Set.of())
+          .setRoomBytes(1L << 40)
+          .setLogBytesMax(Long.MAX_VALUE)
+          .setLogBytes(
+              groups.states(id).stream()
+                  .collect(Collectors.toMap(state -> state.getRegion(), state -> 0L)));
     }
     if (refusal != null) {
       if (method.equals("runningSettings")) {

@@ -1,5 +1,6 @@
 package io.sluice.common.metrics;
 
+import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
@@ -10,7 +11,6 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.sluice.common.thread.Lane;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +19,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 
-/** A node's meters, served to Prometheus at {@code http://host:port/metrics}. Thread-safe. */
+/**
+ * A node's meters, served to Prometheus at {@code http://host:port/metrics}, and its readiness at
+ * {@code /ready}. Thread-safe.
+ */
 public final class MetricsEndpoint implements AutoCloseable {
   private static final int BACKLOG = 16;
   private static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
@@ -28,6 +31,7 @@ public final class MetricsEndpoint implements AutoCloseable {
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final List<Runnable> refreshes = new CopyOnWriteArrayList<>();
   private final JvmGcMetrics gc = new JvmGcMetrics();
+  private final Readiness readiness = new Readiness();
   private final HttpServer server;
   private final Lane scrapes = Lane.serial("metrics");
 
@@ -53,17 +57,34 @@ public final class MetricsEndpoint implements AutoCloseable {
     }
 
     server.setExecutor(new ExchangeThreads());
+    server.createContext("/metrics", exchange -> send(exchange, 200, CONTENT_TYPE, scrape()));
     server.createContext(
-        "/metrics",
+        "/ready",
         exchange -> {
-          byte[] page = scrape();
-          exchange.getResponseHeaders().set("Content-Type", CONTENT_TYPE);
-          exchange.sendResponseHeaders(200, page.length);
-          try (OutputStream body = exchange.getResponseBody()) {
-            body.write(page);
-          }
+          Readiness.Answer answer = readiness.answer();
+          send(
+              exchange,
+              answer.status(),
+              "text/plain; charset=utf-8",
+              answer.text().getBytes(StandardCharsets.UTF_8));
         });
     server.start();
+  }
+
+  private static void send(HttpExchange exchange, int status, String type, byte[] page)
+      throws IOException {
+    try (exchange) {
+      boolean head = exchange.getRequestMethod().equals("HEAD");
+      exchange.getResponseHeaders().set("Content-Type", type);
+      exchange.sendResponseHeaders(status, head ? -1 : page.length);
+      if (!head) {
+        exchange.getResponseBody().write(page);
+      }
+    }
+  }
+
+  public Readiness readiness() {
+    return readiness;
   }
 
   /** Reads the meters on a thread that is not interrupted when an exchange is aborted. */

@@ -7,6 +7,7 @@ import io.sluice.common.config.StartCheck;
 import io.sluice.common.config.StoredSettings;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.file.FileTrouble;
+import io.sluice.common.thread.Lane;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ public final class Main {
 
   private static final Logger LOG = LoggerFactory.getLogger(Main.class);
 
-  private final Deque<AutoCloseable> running = new ArrayDeque<>();
+  private final Deque<Part> running = new ArrayDeque<>();
   private final CountDownLatch stopped = new CountDownLatch(1);
   private final PidFile pidFile;
   private volatile boolean faulty;
@@ -83,7 +84,7 @@ public final class Main {
     return Path.of(System.getProperty("sluice.home", ""));
   }
 
-  private void start(List<String> roles) throws NodeStartException {
+  private synchronized void start(List<String> roles) throws NodeStartException {
     Path conf = Path.of(System.getProperty("sluice.conf", "conf"));
     Path home = home();
     Reconfiguration.Source source = () -> Settings.read(conf, home, System.getenv());
@@ -116,8 +117,67 @@ public final class Main {
       System.err.println("sluice: " + warning);
     }
     for (String name : roles) {
-      running.push(role(name).start(settings, reconfiguration, this::fault));
+      Part part = new Part(name);
+      try {
+        part.node = role(name).start(settings, reconfiguration, part);
+        running.push(part);
+      } catch (NodeStartException e) {
+        if (!part.removed || running.isEmpty()) {
+          throw e;
+        }
+        warnOfRemoval(e.getMessage());
+      }
     }
+  }
+
+  /** One of the nodes in this process. */
+  private final class Part implements NodeFault {
+    private final String role;
+    private AutoCloseable node;
+    private volatile boolean removed;
+
+    Part(String role) {
+      this.role = role;
+    }
+
+    @Override
+    public void end(String why) {
+      fault(why);
+    }
+
+    @Override
+    public void removed(String why) {
+      removed = true;
+      Lane.serial("removal").execute(() -> retire(this, why));
+    }
+
+    void close() {
+      try {
+        node.close();
+      } catch (Exception e) {
+        LOG.error("could not close the {} cleanly; what was acknowledged is in the log", role, e);
+      }
+    }
+  }
+
+  /**
+   * The other node of a standalone process may hold the only copy of the metadata or of the data.
+   */
+  private synchronized void retire(Part part, String why) {
+    if (running.size() > 1 && running.remove(part)) {
+      part.close();
+      warnOfRemoval(why);
+    } else if (running.contains(part)) {
+      fault(why);
+    }
+  }
+
+  private void warnOfRemoval(String why) {
+    String warning =
+        "%s This process continues as a %s, whose directories are still needed."
+            .formatted(why, running.element().role);
+    LOG.warn(warning);
+    System.err.println("sluice: " + warning);
   }
 
   /** The metadata has the authority's key, and the pipe table has the credentials of sinks. */
@@ -158,12 +218,7 @@ public final class Main {
 
   private synchronized void stop() {
     while (!running.isEmpty()) {
-      AutoCloseable part = running.pop();
-      try {
-        part.close();
-      } catch (Exception e) {
-        LOG.error("could not close {} cleanly; what was acknowledged is in the log", part, e);
-      }
+      running.pop().close();
     }
     stopped.countDown();
   }

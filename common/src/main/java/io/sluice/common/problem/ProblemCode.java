@@ -160,6 +160,12 @@ public enum ProblemCode {
       InCause.LABELLED,
       10,
       "Free disk space, shorten a TTL, or let the pipes catch up. Writes are then accepted automatically."),
+  DISK_FAILED(
+      Origin.NODE,
+      Severity.CRITICAL,
+      InCause.NONE,
+      10,
+      "Mount or replace the disk, or remove it from dn_data_dirs. Then restart the node."),
   DISK_LOW(
       Origin.NODE,
       Severity.WARNING,
@@ -391,6 +397,7 @@ public enum ProblemCode {
       case SOURCE -> EnumSet.of(CORRUPT_FILE);
       case WRITES_REJECTED, CONTINUOUS_QUERY, MQTT_BROKER ->
           EnumSet.of(READ_ONLY, REGION_UNAVAILABLE);
+      case REPLICA_DOWN -> EnumSet.of(DISK_FAILED);
       case DISK_LOW -> EnumSet.of(READ_ONLY);
       case BUDGET_LOW -> EnumSet.of(BUDGET_USED);
       case PEER_REFUSED, RENEWAL -> EnumSet.of(REFUSED);

@@ -1,26 +1,30 @@
 package io.sluice.confignode.controller;
 
 import io.sluice.common.config.Parameters;
-import io.sluice.common.feature.Feature;
 import io.sluice.common.rpc.BalanceRow;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.WallClock;
+import io.sluice.confignode.controller.Reconciler.Outcome;
 import io.sluice.confignode.core.balance.BalancePlan;
+import io.sluice.confignode.core.balance.BalancePlan.Scope;
 import io.sluice.confignode.core.balance.BalanceStep;
+import io.sluice.confignode.core.balance.ClusterLoad;
 import io.sluice.confignode.core.command.BalanceCommand;
 import io.sluice.confignode.core.metadata.ClusterImage;
+import io.sluice.confignode.core.metadata.LogSplit;
 import io.sluice.confignode.core.metadata.Region;
+import io.sluice.confignode.core.metadata.RegionChange;
 import io.sluice.confignode.core.region.ReplicaSeen;
 import io.sluice.confignode.raft.NotLeadingException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,137 +38,126 @@ public final class Balancer {
    */
   private static final int QUIET_TICKS = 10;
 
-  private final Supplier<ClusterImage> image;
-  private final DataNodeCalls calls;
-  private final NodeHealth health;
-  private final Decisions decisions;
-  private final RegionChanges changes;
+  /** Heartbeats after a change of the metadata by which all replicas have reported its effect. */
+  private static final int SETTLING_TICKS = 3;
+
+  /** What a replica reports while its copy proceeds. */
+  private static final Pattern COPY_PROGRESS = Pattern.compile("copying|it is installing a copy");
+
+  private final LeaderContext context;
   private final LogSplits splits;
   private final Executor executor;
   private final WallClock clock;
   private final Supplier<Map<String, String>> settings;
-  private final AtomicBoolean working = new AtomicBoolean();
-  private final Map<Integer, String> refusals = new ConcurrentHashMap<>();
-  private volatile boolean active;
 
-  // Used by the thread that ticks.
+  /**
+   * The steps of the latest plan that were rejected, by log. The next plan leaves these logs out.
+   */
+  private volatile Map<Integer, String> refusals = Map.of();
+
+  // Used by the task.
   private Set<Integer> up = Set.of();
-  private int ticksSinceNodes;
-  private int ticksSincePlan;
-  private long plannedVersion;
+  private long revision;
+  private long ticksSinceNodes;
+  private long ticksSinceRevision;
+  private long ticksSincePlan;
+  private boolean active;
+  private Outcome outcome = Outcome.DONE;
 
   Balancer(
-      Supplier<ClusterImage> image,
-      DataNodeCalls calls,
-      NodeHealth health,
-      Decisions decisions,
-      RegionChanges changes,
+      LeaderContext context,
+      LogSplits splits,
       Executor executor,
       WallClock clock,
       Supplier<Map<String, String>> settings) {
-    this.image = image;
-    this.calls = calls;
-    this.health = health;
-    this.decisions = decisions;
-    this.changes = changes;
-    this.splits = new LogSplits(image, calls, health, decisions, executor, clock);
+    this.context = context;
+    this.splits = splits;
     this.executor = executor;
     this.clock = clock;
     this.settings = settings;
   }
 
-  private boolean isEnabled() {
-    return Boolean.parseBoolean(settings.get().get(Parameters.BALANCER_ENABLED.key()));
+  private boolean isEnabled(ClusterImage image) {
+    return LoadSurvey.isMeasured(image)
+        && Boolean.parseBoolean(settings.get().get(Parameters.BALANCER_ENABLED.key()));
   }
 
   /** Does not wait for DataNodes. */
   void tick() {
-    splits.tick();
-    ClusterImage now = image.get();
-    Set<Integer> upNow = health.up(now.nodes().stayingDataNodes());
-    ticksSinceNodes = upNow.equals(up) ? Math.min(ticksSinceNodes + 1, QUIET_TICKS) : 0;
+    context.tasks().start("The balancer", this::step);
+  }
+
+  private Outcome step() throws StatusException, NotLeadingException, InterruptedException {
+    ClusterImage now = context.image();
+    Set<Integer> upNow = context.health().up(now.nodes().stayingDataNodes());
+    ticksSinceNodes = upNow.equals(up) ? ticksSinceNodes + 1 : 0;
+    ticksSinceRevision = now.revision() == revision ? ticksSinceRevision + 1 : 0;
+    ticksSincePlan++;
     up = upNow;
-    ticksSincePlan = Math.min(ticksSincePlan + 1, QUIET_TICKS);
-    boolean resizing = !now.balance().resizing().isEmpty();
-    boolean due =
-        ticksSincePlan == QUIET_TICKS || ((active || resizing) && now.revision() != plannedVersion);
-    if (!due || now.featureLevel() < Feature.BALANCING.level()) {
-      return;
-    }
-    // Nodes are often started one after the other, and a plan for some of them would be wasted.
-    boolean evenOut = ticksSinceNodes == QUIET_TICKS && health.diskCount(upNow) > 1 && isEnabled();
-    if ((evenOut || resizing) && working.compareAndSet(false, true)) {
+    revision = now.revision();
+    boolean requested = !now.balance().resizing().isEmpty() || !now.nodes().removing().isEmpty();
+    boolean automatic = context.health().diskCount(up) > 1 && isEnabled(now);
+    if (!requested && !automatic) {
+      refusals = Map.of();
+      outcome = Outcome.DONE;
+    } else if (ticksSincePlan >= QUIET_TICKS
+        || ticksSinceNodes == QUIET_TICKS
+        || ((active || requested) && ticksSinceRevision < SETTLING_TICKS)) {
       ticksSincePlan = 0;
-      plannedVersion = now.revision();
-      executor.execute(() -> run(evenOut));
+      // Nodes are often started one after the other, and evening out some of them would be wasted.
+      Scope scope = ticksSinceNodes < QUIET_TICKS ? Scope.NEEDED : Scope.ALL;
+      outcome = beginSteps(automatic ? scope : Scope.REQUESTED);
     }
+    return outcome;
   }
 
-  private void run(boolean evenOut) {
-    try {
-      LoadSurvey survey = LoadSurvey.take(image.get(), health, calls, executor);
-      ClusterImage now = image.get();
-      if (!new BalanceCommand.EndResizing().decide(now, 0).isEmpty()) {
-        decisions.decide(new BalanceCommand.EndResizing());
+  private Outcome beginSteps(Scope scope)
+      throws StatusException, NotLeadingException, InterruptedException {
+    context.decide(new BalanceCommand.EndResizing());
+    LoadSurvey survey = LoadSurvey.take(context, executor);
+    ClusterLoad load = survey.load(log -> failure(survey.image(), log));
+    BalancePlan plan = BalancePlan.of(survey.image(), load, scope);
+    active = !plan.planned().isEmpty() || !plan.underWay().isEmpty();
+    Map<Integer, String> refused = new HashMap<>();
+    for (BalanceStep step : plan.next()) {
+      try {
+        context.decide(step.command(survey.image(), load.known(), UUID::randomUUID));
+        LOG.info("The balancer begins {}", step);
+      } catch (StatusException e) {
+        refused.put(step.logId(), e.getMessage());
       }
-      BalancePlan plan = BalancePlan.of(now, survey.load(), evenOut);
-      active = !plan.planned().isEmpty();
-      refusals.clear();
-      if (survey.silent().isEmpty()) {
-        for (BalanceStep step : plan.next(now)) {
-          begin(now, step);
-        }
-      }
-      splits.tick();
-    } catch (NotLeadingException | StatusException e) {
-      LOG.debug("The balancer continues later", e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } finally {
-      working.set(false);
     }
+    refusals = refused;
+    splits.tick();
+    return plan.blocked().map(Outcome::waiting).orElse(Outcome.DONE);
   }
 
-  private void begin(ClusterImage now, BalanceStep step)
-      throws NotLeadingException, InterruptedException {
-    Region log = now.databases().regions().get(step.logId());
-    List<ReplicaSeen> seen = health.replicas(log);
-    Optional<Integer> unfit =
-        log.replicas().stream()
-            .filter(node -> step.action() != BalanceStep.Action.REMOVE || node != step.from())
-            .filter(
-                node ->
-                    ReplicaSeen.at(seen, node)
-                        .filter(replica -> replica.running() && !replica.catchingUp())
-                        .isEmpty())
-            .findFirst();
-    if (unfit.isPresent()) {
-      refusals.put(log.id(), "The replica on DataNode " + unfit.get() + " is not running yet.");
-      return;
+  /** Returns why the latest attempt at the step of a log has failed. */
+  private Optional<String> failure(ClusterImage image, Region log) {
+    LogSplit split = image.balance().splits().get(log.id());
+    RegionChange change = image.databases().changes().get(log.id());
+    if (split != null) {
+      return context.tasks().reason(LogSplits.task(split));
+    } else if (change == null) {
+      return Optional.ofNullable(refusals.get(log.id()));
     }
-    try {
-      decisions.decide(step.command(changes.known(), UUID::randomUUID));
-      LOG.info("The balancer begins {}", step);
-    } catch (StatusException e) {
-      refusals.put(log.id(), e.getMessage());
-    }
+    // The call that adds a replica times out repeatedly during a long copy.
+    Optional<String> copy =
+        ReplicaSeen.at(context.health().replicas(log), change.to()).map(ReplicaSeen::message);
+    return change.takesIn() && copy.isPresent()
+        ? copy.filter(text -> !COPY_PROGRESS.matcher(text).lookingAt())
+        : context.tasks().reason(RegionChanges.task(log.uuid()));
   }
 
   /** Makes a plan for SHOW BALANCER. Blocks. */
   public List<BalanceRow> report() {
-    LoadSurvey survey = LoadSurvey.take(image.get(), health, calls, executor);
-    ClusterImage now = image.get();
+    LoadSurvey survey = LoadSurvey.take(context, executor);
+    ClusterImage image = survey.image();
     long limit =
         Long.parseLong(
             settings.get().getOrDefault(Parameters.MIGRATION_BYTES_PER_SECOND.key(), "0"));
-    return new BalanceReport(now, survey, health, limit, clock.nowMs(), this::trouble)
-        .rows(isEnabled());
-  }
-
-  private Optional<String> trouble(int log) {
-    return splits
-        .trouble(log)
-        .or(() -> changes.trouble(log))
-        .or(() -> Optional.ofNullable(refusals.get(log)));
+    return new BalanceReport(
+            image, survey, survey.load(log -> failure(image, log)), limit, clock.nowMs())
+        .rows(isEnabled(image));
   }
 }

@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.thrift.TException;
@@ -41,9 +40,9 @@ public final class FeatureLevelTracker implements AutoCloseable {
 
   private final Supplier<ClusterImage> image;
   private final Function<Command, CompletableFuture<Decider.Decided>> decide;
-  private final Executor executor;
+  private final Reconciler tasks;
   private final InternalClients<ConfigNodeService.Client> configNodes;
-  private final SingleFlight<Integer> probes = new SingleFlight<>();
+
   private final Map<Integer, Report> reports = new ConcurrentHashMap<>();
   private volatile boolean nodeRan020;
 
@@ -51,12 +50,12 @@ public final class FeatureLevelTracker implements AutoCloseable {
       Supplier<ClusterImage> image,
       int self,
       Function<Command, CompletableFuture<Decider.Decided>> decide,
-      Executor executor,
+      Reconciler tasks,
       NodeTls tls,
       int timeoutMs) {
     this.image = image;
     this.decide = decide;
-    this.executor = executor;
+    this.tasks = tasks;
     this.configNodes =
         new InternalClients<>(new ConfigNodeService.Client.Factory(), tls, timeoutMs, timeoutMs);
     reports.put(self, new Report(FeatureLevels.SUPPORTED, 0));
@@ -164,12 +163,12 @@ public final class FeatureLevelTracker implements AutoCloseable {
             .filter(node -> levelOf(node.id()) < FeatureLevels.SUPPORTED)
             .map(
                 node ->
-                    probes.run(
-                        node.id(), () -> CompletableFuture.runAsync(() -> probe(node), executor)))
+                    tasks.attempt(
+                        "The check of the version of ConfigNode " + node.id(), () -> probe(node)))
             .toArray(CompletableFuture<?>[]::new));
   }
 
-  private void probe(ConfigNodeMember node) {
+  private Reconciler.Outcome probe(ConfigNodeMember node) {
     try {
       IdentityResp answer =
           configNodes.call(ImageConverter.endpoint(node.internal()), client -> client.identify());
@@ -179,6 +178,7 @@ public final class FeatureLevelTracker implements AutoCloseable {
     } catch (TException e) {
       LOG.debug("ConfigNode {} did not report its feature level", node.id(), e);
     }
+    return Reconciler.Outcome.DONE;
   }
 
   /**

@@ -11,7 +11,6 @@ import io.sluice.common.time.WallClock;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.DataNodeMember;
 import io.sluice.confignode.thrift.ImageConverter;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -84,13 +83,13 @@ final class Heartbeats implements AutoCloseable {
 
   /** A DataNode registered: its first answer is wanted soon. */
   void expect(int node) {
-    expect(node, EAGER_ROUNDS);
+    expect(node, clock.nowMs(), EAGER_ROUNDS);
   }
 
-  private void expect(int node, int attempts) {
-    if (attempts > 0 && health.running(List.of(node)).isEmpty()) {
+  private void expect(int node, long sinceMs, int attempts) {
+    if (attempts > 0 && !health.hasAnsweredSince(node, sinceMs)) {
       soon();
-      rounds.schedule(EAGER_MS, () -> expect(node, attempts - 1));
+      rounds.schedule(EAGER_MS, () -> expect(node, sinceMs, attempts - 1));
     }
   }
 

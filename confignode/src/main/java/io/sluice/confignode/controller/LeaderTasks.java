@@ -16,6 +16,7 @@ import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
 import io.sluice.confignode.core.command.Command;
+import io.sluice.confignode.core.command.NodeCommand;
 import io.sluice.confignode.core.command.PipeRequest;
 import io.sluice.confignode.core.command.RegionCommand;
 import io.sluice.confignode.core.command.RemovalCommand;
@@ -109,12 +110,13 @@ public final class LeaderTasks implements AutoCloseable {
   private final ConfigurationTask configuration;
   private final Heartbeats heartbeats;
   private final CatalogBroadcast broadcast;
-  private final UnresponsiveNodes silence;
+  private final LeaderContext context;
   private final FeatureLevelTracker featureLevels;
   private final RegionKeeper regions;
   private final PendingDropRegions pendingDrops;
   private final DatabaseDeletion deletion;
   private final RegionChanges changes;
+  private final LogSplits splits;
   private final Removals removals;
   private final Balancer balancer;
   private final MemberKeeper members;
@@ -158,12 +160,14 @@ public final class LeaderTasks implements AutoCloseable {
             task.run();
           }
         };
+    this.context =
+        new LeaderContext(group::image, calls, health, this::decide, new Reconciler(workers));
     this.configuration =
         new ConfigurationTask(
             group, self, health, calls, options.tls(), options.callTimeoutMs(), workers);
     this.featureLevels =
         new FeatureLevelTracker(
-            group::image, self, decider::submit, workers, options.tls(), PROBE_MS_MAX);
+            group::image, self, decider::submit, context.tasks(), options.tls(), PROBE_MS_MAX);
     this.continuousQueries =
         new ContinuousQueryRuns(
             group::image, calls, health, this::decide, registry, clock, wallClock);
@@ -171,10 +175,8 @@ public final class LeaderTasks implements AutoCloseable {
         new Heartbeats(
             group::image, calls, health, featureLevels, this::addProblems, clock, wallClock);
     this.broadcast = new CatalogBroadcast(group::image, calls, health, workers);
-    this.silence = new UnresponsiveNodes(group::image, health, decider::submit);
-    this.regions = new RegionKeeper(group::image, calls, health, decider::submit);
-    this.pendingDrops =
-        new PendingDropRegions(group::image, calls, health, decider::submit, workers);
+    this.regions = new RegionKeeper(context);
+    this.pendingDrops = new PendingDropRegions(context);
     this.deletion =
         new DatabaseDeletion(
             group::image,
@@ -186,23 +188,12 @@ public final class LeaderTasks implements AutoCloseable {
             this::settleRegions,
             clock,
             options.callTimeoutMs());
-    this.changes =
-        new RegionChanges(
-            group::image, calls, health, this::decide, workers, clock, options.leadPauseMs());
-    this.removals = new Removals(group::image, health, this::decide, changes, workers);
-    this.balancer =
-        new Balancer(
-            group::image,
-            calls,
-            health,
-            this::decide,
-            changes,
-            workers,
-            wallClock,
-            options.settings());
+    this.changes = new RegionChanges(context, clock, options.leadPauseMs());
+    this.splits = new LogSplits(context, wallClock);
+    this.removals = new Removals(context);
+    this.balancer = new Balancer(context, splits, workers, wallClock, options.settings());
     this.members =
-        new MemberKeeper(
-            group, self, featureLevels::isCompatible, this::decide, workers, CHANGE_MEMBER_MS_MAX);
+        new MemberKeeper(group, self, featureLevels::isCompatible, context, CHANGE_MEMBER_MS_MAX);
     this.duplicateNodeCheck =
         new DuplicateNodeCheck(group::image, calls, health, wallClock, options.tls(), PROBE_MS_MAX);
     this.pipes =
@@ -269,11 +260,12 @@ public final class LeaderTasks implements AutoCloseable {
   private void tick() {
     featureLevels.probeConfigNodes();
     featureLevels.raise();
-    silence.tick();
-    regions.tick(region -> !changes.busy(region));
+    context.tasks().start("The record of the Unknown DataNodes", this::recordSilence);
+    regions.tick(region -> true);
     regions.tickStale();
     pendingDrops.tick(region -> true);
     changes.tick();
+    splits.tick();
     removals.tick();
     balancer.tick();
     members.tick();
@@ -281,6 +273,16 @@ public final class LeaderTasks implements AutoCloseable {
     pipeHealth.tick(group.image());
     continuousQueries.tick();
     senders.tick(health.anyAnsweredWithin(LISTENING_MS_MAX));
+    context.tasks().endTick();
+  }
+
+  /** Lets the next leader tell the nodes that are down from those that it has not heard yet. */
+  private Reconciler.Outcome recordSilence()
+      throws StatusException, NotLeadingException, InterruptedException {
+    TreeSet<Integer> unknown = new TreeSet<>(group.image().nodes().dataNodes().keySet());
+    unknown.removeAll(health.up(unknown));
+    context.decide(new NodeCommand.NoteSilent(unknown));
+    return Reconciler.Outcome.DONE;
   }
 
   /** Returns the table of the pipes that other clusters send to this one. */
@@ -421,10 +423,7 @@ public final class LeaderTasks implements AutoCloseable {
     try {
       CompletableFuture.allOf(
               pendingDrops.tick(region -> databases.contains(region.database())),
-              regions.tick(
-                  region ->
-                      (region.sharedLog() || databases.contains(region.database()))
-                          && !changes.busy(region)))
+              regions.tick(region -> region.sharedLog() || databases.contains(region.database())))
           .get(SETTLE_MS_MAX, TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
       LOG.info("regions are settled in the background: a DataNode does not answer in time");
@@ -439,7 +438,7 @@ public final class LeaderTasks implements AutoCloseable {
   public void changeRegions(Function<RegionCommand.Nodes, Command> change)
       throws StatusException, NotLeadingException, InterruptedException {
     awaitFirstRound();
-    decide(change.apply(changes.known()));
+    decide(change.apply(health.known(group.image().nodes())));
     changes.tick();
     removals.tick();
   }

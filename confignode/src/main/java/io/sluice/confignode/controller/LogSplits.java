@@ -6,6 +6,7 @@ import io.sluice.common.rpc.LogSplitReq;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.WallClock;
+import io.sluice.confignode.controller.Reconciler.Outcome;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.DataNodeMember;
 import io.sluice.confignode.core.metadata.LogSplit;
@@ -13,95 +14,42 @@ import io.sluice.confignode.core.metadata.Region;
 import io.sluice.confignode.core.region.SplitSteps;
 import io.sluice.confignode.raft.NotLeadingException;
 import io.sluice.confignode.thrift.ImageConverter;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
-import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.UUID;
 
-/** Executes the splits that are recorded, with one thread for each. Thread-safe. */
-final class LogSplits {
-  private static final Logger LOG = LoggerFactory.getLogger(LogSplits.class);
-
-  private final Supplier<ClusterImage> image;
-  private final DataNodeCalls calls;
-  private final NodeHealth health;
-  private final Decisions decisions;
-  private final Executor executor;
-  private final WallClock clock;
-  private final Set<Integer> underWay = ConcurrentHashMap.newKeySet();
-  private final Map<Integer, String> troubles = new ConcurrentHashMap<>();
-
-  LogSplits(
-      Supplier<ClusterImage> image,
-      DataNodeCalls calls,
-      NodeHealth health,
-      Decisions decisions,
-      Executor executor,
-      WallClock clock) {
-    this.image = image;
-    this.calls = calls;
-    this.health = health;
-    this.decisions = decisions;
-    this.executor = executor;
-    this.clock = clock;
-  }
-
+/** Executes the splits that are recorded. Thread-safe. */
+record LogSplits(LeaderContext context, WallClock clock) {
   /** Does not wait for DataNodes. */
   void tick() {
-    for (int log : image.get().balance().splits().keySet()) {
-      if (underWay.add(log)) {
-        executor.execute(() -> run(log));
-      }
+    for (LogSplit split : context.image().balance().splits().values()) {
+      context.tasks().start(task(split), () -> step(context.image(), split.newLog()));
     }
   }
 
-  /** Returns why the split of a log waits. */
-  Optional<String> trouble(int log) {
-    return Optional.ofNullable(troubles.get(log));
+  static String task(LogSplit split) {
+    return "The split into log " + split.newLog();
   }
 
-  private void run(int log) {
-    try {
-      boolean advanced = true;
-      while (advanced) {
-        advanced = step(image.get(), log);
-      }
-    } catch (NotLeadingException | StatusException e) {
-      LOG.debug("The split of log {} continues later", log, e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } finally {
-      underWay.remove(log);
-    }
-  }
-
-  private boolean step(ClusterImage now, int logId)
+  private Outcome step(ClusterImage now, UUID newLog)
       throws StatusException, NotLeadingException, InterruptedException {
-    LogSplit split = now.balance().splits().get(logId);
+    LogSplit split = now.balance().splitInto(newLog).orElse(null);
     if (split == null) {
-      return false;
+      return Outcome.DONE;
     }
-    Region log = now.databases().regions().get(logId);
+    Region log = now.databases().regions().get(split.logId());
     LogSplitReq request = request(now, log, split);
     SplitSteps.Outcome outcome =
         request.getRegions().isEmpty()
             ? SplitSteps.withoutRegions(split)
             : SplitSteps.attempt(
-                log, split, health.replicas(log), clock.nowMs(), new Calls(now, request));
-    if (outcome.command().isPresent()) {
-      troubles.remove(logId);
-      decisions.decide(outcome.command().get());
-    } else if (!outcome.reason().equals(troubles.put(logId, outcome.reason()))) {
-      LOG.warn(
-          "The split of {} waits: {}", now.databases().regionsIn(List.of(logId)), outcome.reason());
+                log, split, context.health().replicas(log), clock.nowMs(), new Calls(now, request));
+    if (outcome.command().isEmpty()) {
+      return Outcome.waiting(outcome.reason());
     }
-    return outcome.command().isPresent();
+    context.decide(outcome.command().get());
+    return Outcome.ADVANCED;
   }
 
   private static LogSplitReq request(ClusterImage now, Region log, LogSplit split) {
@@ -142,7 +90,7 @@ final class LogSplits {
     private Optional<String> call(
         int nodeId, InternalClients.Call<DataNodeService.Client, Status> call) {
       DataNodeMember node = now.nodes().dataNodes().get(nodeId);
-      return CallFailure.textOf(node, () -> calls.operate(node, call));
+      return CallFailure.textOf(node, () -> context.calls().operate(node, call));
     }
   }
 }

@@ -2,6 +2,7 @@ package io.sluice.confignode.controller;
 
 import io.sluice.common.config.HostPort;
 import io.sluice.common.status.StatusException;
+import io.sluice.confignode.controller.Reconciler.Outcome;
 import io.sluice.confignode.core.command.RemovalCommand;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
@@ -12,8 +13,6 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,46 +32,32 @@ final class MemberKeeper {
   private final MetadataGroup group;
   private final int self;
   private final IntPredicate compatible;
-  private final Decisions decisions;
-  private final Executor executor;
+  private final LeaderContext context;
   private final long changeTimeoutMs;
-  private final AtomicBoolean underWay = new AtomicBoolean();
-  private volatile String lastTrouble = "";
 
   MemberKeeper(
       MetadataGroup group,
       int self,
       IntPredicate compatible,
-      Decisions decisions,
-      Executor executor,
+      LeaderContext context,
       long changeTimeoutMs) {
     this.group = group;
     this.self = self;
     this.compatible = compatible;
-    this.decisions = decisions;
-    this.executor = executor;
+    this.context = context;
     this.changeTimeoutMs = changeTimeoutMs;
   }
 
   /** Does not wait. */
   void tick() {
-    if (underWay.compareAndSet(false, true)) {
-      executor.execute(
-          () -> {
-            try {
+    context
+        .tasks()
+        .start(
+            "The change of the voting ConfigNodes",
+            () -> {
               changeOne(group.image());
-              lastTrouble = "";
-            } catch (IOException | StatusException e) {
-              trouble(e);
-            } catch (NotLeadingException e) {
-              LOG.debug("the group's members are left to the next leader", e);
-            } catch (InterruptedException e) {
-              Thread.currentThread().interrupt();
-            } finally {
-              underWay.set(false);
-            }
-          });
-    }
+              return Outcome.DONE;
+            });
   }
 
   private void changeOne(ClusterImage image)
@@ -111,7 +96,7 @@ final class MemberKeeper {
     if (members.remove(id) != null) {
       group.members().change(members, changeTimeoutMs);
     }
-    decisions.decide(new RemovalCommand.ConfigNodeLeft(id));
+    context.decide(new RemovalCommand.ConfigNodeLeft(id));
     LOG.info("ConfigNode {} is out of the cluster", id);
   }
 
@@ -129,14 +114,5 @@ final class MemberKeeper {
       throw new IOException("no other ConfigNode can become the leader");
     }
     group.members().transferLeadership(heir.get().getKey());
-  }
-
-  /** Once, not with every try. */
-  private void trouble(Exception why) {
-    if (!why.toString().equals(lastTrouble)) {
-      lastTrouble = why.toString();
-      LOG.warn("the ConfigNodes' group is not as recorded, to be tried again: {}", lastTrouble);
-      LOG.debug("where that was seen", why);
-    }
   }
 }

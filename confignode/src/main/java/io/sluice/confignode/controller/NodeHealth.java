@@ -8,7 +8,9 @@ import io.sluice.common.rpc.NodeStatus;
 import io.sluice.common.rpc.PipeReport;
 import io.sluice.common.rpc.ReplicaState;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.confignode.core.command.RegionCommand;
 import io.sluice.confignode.core.command.SchemaRoom;
+import io.sluice.confignode.core.metadata.NodesImage;
 import io.sluice.confignode.core.metadata.Region;
 import io.sluice.confignode.core.region.ReplicaSeen;
 import io.sluice.confignode.thrift.ImageConverter;
@@ -24,6 +26,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -196,6 +199,38 @@ public final class NodeHealth {
     return nodes.stream()
         .filter(node -> answers.containsKey(node) && answers.get(node).sharedLogs())
         .collect(Collectors.toSet());
+  }
+
+  /** Returns by log the nodes whose replica could not serve as the leader. */
+  public Map<UUID, Set<Integer>> impaired() {
+    return logsWith(replica -> !replica.canLead());
+  }
+
+  private Map<UUID, Set<Integer>> logsWith(Predicate<ReplicaSeen> condition) {
+    return answers.entrySet().stream()
+        .filter(node -> status(node.getKey()) != NodeStatus.UNKNOWN)
+        .flatMap(node -> node.getValue().replicas().entrySet().stream())
+        .filter(log -> condition.test(log.getValue()))
+        .collect(
+            Collectors.groupingBy(
+                Map.Entry::getKey,
+                Collectors.mapping(log -> log.getValue().dataNode(), Collectors.toSet())));
+  }
+
+  /** Returns what a command has to know about the DataNodes. */
+  RegionCommand.Nodes known(NodesImage nodes) {
+    return new RegionCommand.Nodes(
+        Set.copyOf(running(nodes.stayingDataNodes())),
+        up(nodes.dataNodes().keySet()),
+        sharing(nodes.dataNodes().keySet()),
+        schemaRoom(),
+        logsWith(replica -> replica.leads() && replica.running()).keySet());
+  }
+
+  /** Returns whether a node has answered since a time. */
+  boolean hasAnsweredSince(int node, long sinceMs) {
+    Answer last = answers.get(node);
+    return last != null && last.atMs() >= sinceMs;
   }
 
   /** Returns the number of data directories of these nodes together. */

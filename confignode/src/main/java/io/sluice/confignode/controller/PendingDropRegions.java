@@ -1,14 +1,16 @@
 package io.sluice.confignode.controller;
 
 import io.sluice.common.rpc.PartRegionResp;
+import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.DropBytes;
-import io.sluice.confignode.core.command.Command;
+import io.sluice.confignode.controller.Reconciler.Outcome;
 import io.sluice.confignode.core.command.PendingDropCommand;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.DataNodeMember;
 import io.sluice.confignode.core.metadata.PendingDrop;
 import io.sluice.confignode.core.metadata.Region;
 import io.sluice.confignode.core.region.ReplicaSeen;
+import io.sluice.confignode.raft.NotLeadingException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,13 +19,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
-import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.apache.thrift.TException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Regions of dropped databases that pipes have still to ship: has the drop written into each one's
@@ -31,28 +28,11 @@ import org.slf4j.LoggerFactory;
  * region go. Nothing is kept here that the image does not have. One call is under way per region.
  */
 final class PendingDropRegions {
-  private static final Logger LOG = LoggerFactory.getLogger(PendingDropRegions.class);
-
-  private final Supplier<ClusterImage> image;
-  private final DataNodeCalls calls;
-  private final NodeHealth health;
-  private final Function<Command, CompletableFuture<?>> decider;
-  private final Executor executor;
-  private final SingleFlight<Integer> asking = new SingleFlight<>();
-  private final Map<Integer, String> troubles = new ConcurrentHashMap<>();
+  private final LeaderContext context;
   private final Set<Integer> closed = ConcurrentHashMap.newKeySet();
 
-  PendingDropRegions(
-      Supplier<ClusterImage> image,
-      DataNodeCalls calls,
-      NodeHealth health,
-      Function<Command, CompletableFuture<?>> decider,
-      Executor executor) {
-    this.image = image;
-    this.calls = calls;
-    this.health = health;
-    this.decider = decider;
-    this.executor = executor;
+  PendingDropRegions(LeaderContext context) {
+    this.context = context;
   }
 
   /**
@@ -60,15 +40,21 @@ final class PendingDropRegions {
    * one before that is still under way; never exceptionally.
    */
   CompletableFuture<Void> tick(Predicate<Region> which) {
-    ClusterImage now = image.get();
+    ClusterImage now = context.image();
     List<CompletableFuture<Void>> asked = new ArrayList<>();
     for (PendingDrop pendingDrop : now.databases().pendingDrops().values()) {
       if (which.test(now.databases().regions().get(pendingDrop.regionId()))) {
-        asked.add(ask(pendingDrop.regionId()));
+        int id = pendingDrop.regionId();
+        asked.add(
+            context
+                .tasks()
+                .attempt(
+                    "The check of the pipes that still need the dropped region " + id,
+                    () -> ask(id)));
       }
     }
-    troubles.keySet().retainAll(now.databases().pendingDrops().keySet());
-    closed.retainAll(image.get().databases().pendingDrops().keySet());
+
+    closed.retainAll(context.image().databases().pendingDrops().keySet());
     return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new));
   }
 
@@ -77,66 +63,42 @@ final class PendingDropRegions {
     return closed.contains(regionId);
   }
 
-  private CompletableFuture<Void> ask(int regionId) {
-    return asking.run(
-        regionId,
-        () ->
-            CompletableFuture.supplyAsync(() -> passed(regionId), executor)
-                .thenCompose(this::record));
-  }
-
-  /** Pipes that are dropped are through without any DataNode: it may be long gone. */
-  private CompletableFuture<?> record(PendingDropCommand.Passed passed) {
-    return passed.decide(image.get(), 0).isEmpty()
-        ? CompletableFuture.completedFuture(null)
-        : decider.apply(passed);
-  }
-
-  private PendingDropCommand.Passed passed(int regionId) {
-    var nobody = new PendingDropCommand.Passed(regionId, List.of());
-    ClusterImage now = image.get();
-    Region region = now.databases().regions().get(regionId);
-    if (region == null || !now.databases().pendingDrops().containsKey(regionId)) {
-      return nobody;
+  private Outcome ask(int regionId)
+      throws StatusException, NotLeadingException, InterruptedException {
+    // Dropped pipes are through without any DataNode, which may be long gone.
+    context.decide(new PendingDropCommand.Passed(regionId, List.of()));
+    ClusterImage now = context.image();
+    if (!now.databases().pendingDrops().containsKey(regionId)) {
+      return Outcome.DONE;
     }
+    Region region = now.databases().regions().get(regionId);
     Optional<DataNodeMember> leader =
-        ReplicaSeen.leader(health.replicas(now.databases().logOf(region)))
+        ReplicaSeen.leader(context.health().replicas(now.databases().logOf(region)))
             .map(seen -> now.nodes().dataNodes().get(seen.dataNode()));
     if (leader.isEmpty()) {
-      trouble(region, "no replica leads");
-      return nobody;
+      return Outcome.waiting("no replica leads");
     }
+    PartRegionResp answer;
     try {
-      PartRegionResp answer =
-          calls.operate(leader.get(), client -> client.partRegion(region.uuid().toString()));
-      Optional<CallFailure> failure = CallFailure.of(leader.get(), answer.getStatus());
-      if (failure.isPresent()) {
-        trouble(region, failure.get().text());
-        return nobody;
-      }
-      troubles.remove(regionId);
-      closed.add(regionId);
-      Map<Long, DropBytes> contents = new HashMap<>();
-      if (answer.isSetDropContents()) {
-        answer.getDropContents().forEach((pipe, bytes) -> contents.put(pipe, new DropBytes(bytes)));
-      }
-      return new PendingDropCommand.Passed(
-          regionId, answer.getPassedPipes(), answer.getDropIndex(), contents);
+      answer =
+          context
+              .calls()
+              .operate(leader.get(), client -> client.partRegion(region.uuid().toString()));
     } catch (TException e) {
-      trouble(region, CallFailure.of(leader.get(), e).text());
-      return nobody;
+      return Outcome.waiting(CallFailure.of(leader.get(), e).text());
     }
-  }
-
-  /** Once for each cause, not with every try. */
-  private void trouble(Region region, String why) {
-    if (!why.equals(troubles.put(region.id(), why))) {
-      LOG.warn(
-          "region {} of the dropped {} is kept for its pipes, and cannot be asked how far they are:"
-              + " {}; tried again until it can",
-          region.id(),
-          region.database(),
-          why);
+    Optional<CallFailure> failure = CallFailure.of(leader.get(), answer.getStatus());
+    if (failure.isPresent()) {
+      return Outcome.waiting(failure.get().text());
     }
+    closed.add(regionId);
+    Map<Long, DropBytes> contents = new HashMap<>();
+    if (answer.isSetDropContents()) {
+      answer.getDropContents().forEach((pipe, bytes) -> contents.put(pipe, new DropBytes(bytes)));
+    }
+    context.decide(
+        new PendingDropCommand.Passed(
+            regionId, answer.getPassedPipes(), answer.getDropIndex(), contents));
+    return Outcome.DONE;
   }
 }

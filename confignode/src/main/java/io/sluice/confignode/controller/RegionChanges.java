@@ -8,6 +8,7 @@ import io.sluice.common.rpc.RegionPeer;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.confignode.controller.Reconciler.Outcome;
 import io.sluice.confignode.core.command.RegionCommand;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.DataNodeMember;
@@ -26,9 +27,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,15 +44,10 @@ final class RegionChanges {
   /** Each is an election: of hundreds at once, on a busy machine, none would succeed. */
   private static final int LEADS_MOVED_AT_ONCE = 8;
 
-  private final Supplier<ClusterImage> image;
-  private final DataNodeCalls calls;
-  private final NodeHealth health;
-  private final Decisions decisions;
-  private final Executor executor;
+  private final LeaderContext context;
   private final MonotonicClock clock;
   private final long leadPauseMs;
-  private final Set<Integer> underWay = ConcurrentHashMap.newKeySet();
-  private final Map<Integer, String> troubles = new ConcurrentHashMap<>();
+
   private final Map<Integer, Long> leadMovedAtMs = new ConcurrentHashMap<>();
   private final CatchUpTargets catchUp = new CatchUpTargets();
 
@@ -62,55 +57,33 @@ final class RegionChanges {
   /**
    * @param leadPauseMs between two tries to give a region's lead to the preferred replica
    */
-  RegionChanges(
-      Supplier<ClusterImage> image,
-      DataNodeCalls calls,
-      NodeHealth health,
-      Decisions decisions,
-      Executor executor,
-      MonotonicClock clock,
-      long leadPauseMs) {
-    this.image = image;
-    this.calls = calls;
-    this.health = health;
-    this.decisions = decisions;
-    this.executor = executor;
+  RegionChanges(LeaderContext context, MonotonicClock clock, long leadPauseMs) {
+    this.context = context;
     this.clock = clock;
     this.leadPauseMs = leadPauseMs;
   }
 
-  /** What the leader knows of the DataNodes now, for a command. */
-  RegionCommand.Nodes known() {
-    ClusterImage now = image.get();
-    return new RegionCommand.Nodes(
-        Set.copyOf(health.running(now.nodes().stayingDataNodes())),
-        health.up(now.nodes().dataNodes().keySet()),
-        health.sharing(now.nodes().dataNodes().keySet()),
-        health.schemaRoom());
-  }
-
-  /**
-   * Whether a call about this region's log may be under way: a removal now could be overtaken by
-   * the making of a replica.
-   */
-  boolean busy(Region region) {
-    return underWay.contains(region.logId());
+  static String task(UUID log) {
+    return "The change of the replicas of log " + log;
   }
 
   /** Does not wait for DataNodes. */
   void tick() {
-    ClusterImage now = image.get();
+    ClusterImage now = context.image();
     for (RegionChange change : now.databases().changes().values()) {
-      post(change.regionId(), () -> carryOn(change.regionId()));
+      context
+          .tasks()
+          .start(
+              task(now.databases().regions().get(change.regionId()).uuid()),
+              () -> carryOn(change.regionId()));
     }
     int leadsToMove = LEADS_MOVED_AT_ONCE - leadMoves.size();
     for (Region region : longestAtRestFirst(now.databases().logs())) {
       if (!now.databases().changes().containsKey(region.id())) {
         Action action = atRest(now, region);
-        if (action instanceof Action.Rest) {
-          troubles.remove(region.id());
-        } else if (!(action instanceof Action.TransferLeader) || leadsToMove-- > 0) {
-          post(region.id(), () -> settle(region.id()));
+        if (!(action instanceof Action.Rest)
+            && (!(action instanceof Action.TransferLeader) || leadsToMove-- > 0)) {
+          context.tasks().start(task(region.uuid()), () -> settle(region.id()));
         }
       }
     }
@@ -124,61 +97,32 @@ final class RegionChanges {
         .toList();
   }
 
-  private void post(int region, Work work) {
-    if (underWay.add(region)) {
-      executor.execute(
-          () -> {
-            try {
-              work.run();
-            } catch (NotLeadingException e) {
-              LOG.debug("region {} is left to the next leader", region, e);
-            } catch (StatusException e) {
-              trouble(region, e.getMessage());
-            } catch (InterruptedException e) {
-              Thread.currentThread().interrupt();
-            } catch (RuntimeException | Error e) {
-              LOG.error("region {} cannot be moved, which is a fault of this program", region, e);
-            } finally {
-              underWay.remove(region);
-            }
-          });
-    }
-  }
-
-  @FunctionalInterface
-  private interface Work {
-    void run() throws StatusException, NotLeadingException, InterruptedException;
-  }
-
-  /** Step after step, until one cannot be done now. */
-  private void carryOn(int regionId)
+  private Outcome carryOn(int regionId)
       throws StatusException, NotLeadingException, InterruptedException {
-    while (true) {
-      ClusterImage now = image.get();
-      RegionChange change = now.databases().changes().get(regionId);
-      if (change == null) {
-        return;
-      }
-      Region region = now.databases().regions().get(regionId);
-      Action action = RegionSteps.next(region, change, health.replicas(region));
-      Optional<String> failure = carryOut(now, region, action);
-      if (failure.isPresent()) {
-        trouble(regionId, change.text() + " waits: " + failure.get());
-        return;
-      }
-      troubles.remove(regionId);
-      if (action instanceof Action.TransferLeader || action instanceof Action.First) {
-        // The next heartbeats tell who leads now.
-        return;
-      }
-      decisions.decide(new RegionCommand.Advance(change));
-      LOG.info("{}: {} is done", change.text(), change.step());
+    ClusterImage now = context.image();
+    RegionChange change = now.databases().changes().get(regionId);
+    if (change == null) {
+      return Outcome.DONE;
     }
+    Region region = now.databases().regions().get(regionId);
+    Action action =
+        RegionSteps.next(region, change, context.health().replicas(region), now.nodes().silent());
+    Optional<String> failure = carryOut(now, region, action);
+    if (failure.isPresent()) {
+      return Outcome.waiting(change.text() + ": " + failure.get());
+    }
+    if (action instanceof Action.TransferLeader || action instanceof Action.First) {
+      // The next heartbeats tell who leads now.
+      return Outcome.DONE;
+    }
+    context.decide(new RegionCommand.Advance(change));
+    LOG.info("{}: {} is done", change.text(), change.step());
+    return Outcome.ADVANCED;
   }
 
   private Action atRest(ClusterImage now, Region region) {
-    Set<Integer> running = health.fresh(now.nodes().stayingDataNodes());
-    List<ReplicaSeen> seen = health.replicas(region);
+    Set<Integer> running = context.health().fresh(now.nodes().stayingDataNodes());
+    List<ReplicaSeen> seen = context.health().replicas(region);
     Action action =
         catchUp.filter(region.id(), RegionSteps.atRest(now.nodes(), region, seen, running), seen);
     boolean calm =
@@ -187,11 +131,11 @@ final class RegionChanges {
     return calm ? new Action.Rest() : action;
   }
 
-  private void settle(int regionId) {
-    ClusterImage now = image.get();
+  private Outcome settle(int regionId) {
+    ClusterImage now = context.image();
     Region region = now.databases().regions().get(regionId);
     if (region == null || now.databases().changes().containsKey(regionId)) {
-      return;
+      return Outcome.DONE;
     }
     Action action = atRest(now, region);
     if (action instanceof Action.TransferLeader) {
@@ -204,10 +148,11 @@ final class RegionChanges {
     } finally {
       leadMoves.remove(regionId);
     }
-    failure.ifPresent(why -> trouble(regionId, why));
+
     if (failure.isEmpty() && !(action instanceof Action.Rest)) {
       LOG.info("{}: {}", now.databases().regionsIn(List.of(regionId)), action);
     }
+    return failure.map(Outcome::waiting).orElse(Outcome.DONE);
   }
 
   /** Why it did not succeed; empty when it did. */
@@ -254,23 +199,6 @@ final class RegionChanges {
   private Optional<String> call(
       ClusterImage now, int nodeId, InternalClients.Call<DataNodeService.Client, Status> call) {
     DataNodeMember node = now.nodes().dataNodes().get(nodeId);
-    return CallFailure.textOf(node, () -> calls.change(node, call));
-  }
-
-  /** Once for each cause, not with every try. */
-  private void trouble(int regionId, String why) {
-    if (!why.equals(troubles.put(regionId, why))) {
-      LOG.warn(
-          "{}: {}; tried again until it succeeds",
-          image.get().databases().regionsIn(List.of(regionId)),
-          why);
-    }
-  }
-
-  /** Returns why the change of a log waits. A trouble from before the change is no reason. */
-  Optional<String> trouble(int logId) {
-    RegionChange change = image.get().databases().changes().get(logId);
-    return Optional.ofNullable(troubles.get(logId))
-        .filter(why -> change != null && why.startsWith(change.text()));
+    return CallFailure.textOf(node, () -> context.calls().change(node, call));
   }
 }

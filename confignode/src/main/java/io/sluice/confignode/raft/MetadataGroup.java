@@ -16,6 +16,9 @@ import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.format.Proposal;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -49,6 +52,7 @@ public final class MetadataGroup implements AutoCloseable {
   private final RaftTransport transport;
   private final Lane supervision = Lane.serial("metadata-supervisor");
   private final MetadataMembers members;
+  private final MetadataPeers peers;
   private final MetadataProposals proposals;
   private volatile Member member;
   private volatile long leadingTerm = NOT_LEADING;
@@ -89,6 +93,7 @@ public final class MetadataGroup implements AutoCloseable {
     this.transport = new RaftTransport(this::address, options.tls());
 
     this.member = newMember();
+    this.peers = new MetadataPeers(groupUuid, nodeId, this::image, options.tls());
   }
 
   /** Whether {@code folder} has a log segment or a snapshot of the group. */
@@ -171,7 +176,11 @@ public final class MetadataGroup implements AutoCloseable {
     supervision.repeat(
         0,
         MetadataSupervisor.OBSERVE_EVERY_MS,
-        () -> supervisor.observe(MonotonicClock.SYSTEM.nowMs()));
+        () -> {
+          long nowMs = MonotonicClock.SYSTEM.nowMs();
+          peers.tick(nowMs);
+          supervisor.observe(peers.isCutOff(), nowMs);
+        });
   }
 
   private final class Supervised implements MetadataSupervisor.Log {
@@ -227,6 +236,40 @@ public final class MetadataGroup implements AutoCloseable {
     return members;
   }
 
+  public MetadataPeers peers() {
+    return peers;
+  }
+
+  /** Returns why this member does not count for a working quorum. */
+  public Optional<String> unreadiness() {
+    if (peers.isCutOff()) {
+      return Optional.of("the other ConfigNodes cannot connect to this one");
+    } else if (members.leaderNodeId().isEmpty()) {
+      return Optional.of("no ConfigNode leads");
+    }
+    return members.votes()
+        ? Optional.empty()
+        : Optional.of("the voting ConfigNodes are being changed");
+  }
+
+  /** Transfers the leadership before a stop, if the others can continue without this member. */
+  public void handOver() {
+    try {
+      Map<Integer, Long> silenceMs = members.followerSilenceMs();
+      List<Integer> heirs =
+          silenceMs.keySet().stream()
+              .filter(node -> silenceMs.get(node) < options.electionTimeoutMsMin())
+              .sorted(Comparator.comparing(silenceMs::get))
+              .toList();
+      if (2 * heirs.size() > silenceMs.size() + 1) {
+        members.transferLeadership(heirs.get(0));
+      }
+    } catch (IOException e) {
+      LOG.info(
+          "The other ConfigNodes elect a leader after this one has stopped: {}", e.getMessage());
+    }
+  }
+
   /** What this member proposes while it leads. */
   MetadataProposals proposals() {
     return proposals;
@@ -274,6 +317,7 @@ public final class MetadataGroup implements AutoCloseable {
     try {
       closeMember();
     } finally {
+      peers.close();
       transport.close();
     }
   }

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Executes the decisions of {@link LogSupervisor} for the metadata log. A ConfigNode needs nothing
- * but its log to serve, so only a stalled log makes it hand over. Not thread-safe.
+ * Executes the decisions of {@link LogSupervisor} for the metadata log. A ConfigNode hands over if
+ * its log is stalled, or if the others cannot connect to it. Not thread-safe.
  */
 public final class MetadataSupervisor {
   public static final long OBSERVE_EVERY_MS = 250;
@@ -47,12 +47,16 @@ public final class MetadataSupervisor {
   }
 
   /** Checks the log and blocks while it acts. Never throws. */
-  public void observe(long nowMs) {
+  public void observe(boolean cutOff, long nowMs) {
     try {
       reserve.adjust();
-      switch (core.observe(log.status(), false, nowMs)) {
+      switch (core.observe(log.status(), cutOff, nowMs)) {
         case REOPEN -> reopen();
-        case HAND_OVER -> handOver();
+        case HAND_OVER ->
+            handOver(
+                cutOff
+                    ? "the others cannot connect to this ConfigNode"
+                    : "the log of this ConfigNode is stalled");
         case NONE -> {}
       }
     } catch (IOException | RuntimeException | Error e) {
@@ -74,11 +78,11 @@ public final class MetadataSupervisor {
     lastFailure = null;
   }
 
-  private void handOver() throws IOException {
+  private void handOver(String why) throws IOException {
     for (int node : log.followers()) {
       try {
         log.transferLeadership(node);
-        LOG.warn("ConfigNode {} leads now, because the log of this ConfigNode is stalled", node);
+        LOG.warn("ConfigNode {} leads now, because {}", node, why);
         return;
       } catch (IOException e) {
         LOG.debug("ConfigNode {} did not take over", node, e);

@@ -120,17 +120,28 @@ public final class ConfigNodeHandler extends PlacementCalls {
   }
 
   @Override
+  public Status callBack(String clusterId, int nodeId) {
+    return group.peers().callBack(clusterId, nodeId);
+  }
+
+  @Override
   public RegisterConfigNodeResp registerConfigNode(RegisterConfigNodeReq req) {
     return leading.answer(
         leader -> registration.configNode(leader, req).setSettings(own.inheritable()),
-        RegisterConfigNodeResp::new);
+        status ->
+            new RegisterConfigNodeResp(status)
+                .setRemoved(
+                    registration.wasRemoved(req.getClusterId(), req.getLocation().getId())));
   }
 
   @Override
   public RegisterDataNodeResp registerDataNode(RegisterDataNodeReq req) {
     return leading.answer(
         leader -> registration.dataNode(leader, req).setSettings(own.inheritable()),
-        RegisterDataNodeResp::new);
+        status ->
+            new RegisterDataNodeResp(status)
+                .setRemoved(
+                    registration.wasRemoved(req.getClusterId(), req.getLocation().getId())));
   }
 
   @Override
@@ -181,6 +192,7 @@ public final class ConfigNodeHandler extends PlacementCalls {
                           ? req.getRegions()
                           : Math.min(nodes.size(), DEFAULT_REGIONS_MAX)),
                   shared ? uuids(leader.health().diskCount(nodes)) : List.of(),
+                  leader.health().impaired(),
                   req.isSetTtlMs() ? req.getTtlMs() : Database.NO_TTL));
           if (group.image().databases().unmade(req.getName())) {
             leader.settleRegions(Set.of(req.getName()));

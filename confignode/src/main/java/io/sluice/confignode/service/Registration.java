@@ -16,6 +16,7 @@ import io.sluice.confignode.core.command.CheckedRegistration;
 import io.sluice.confignode.core.command.NodeCommand;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.MetadataRecord;
+import io.sluice.confignode.core.metadata.NodesImage;
 import io.sluice.confignode.core.metadata.Region;
 import io.sluice.confignode.raft.Decider;
 import io.sluice.confignode.raft.MetadataGroup;
@@ -105,6 +106,16 @@ final class Registration {
         .setCatalog(CatalogConverter.whole(image).setFeatures(features))
         .setPipes(ImageConverter.pipeTable(image))
         .setSharedLogs(sharedLogsCreatedBy(id, image));
+  }
+
+  /** Returns whether a node has been a member of this cluster and is none now. */
+  boolean wasRemoved(String clusterId, int id) {
+    ClusterImage image = group.image();
+    NodesImage nodes = image.nodes();
+    return ImageConverter.clusterId(image).equals(clusterId)
+        && id < nodes.nextId()
+        && !nodes.configNodes().containsKey(id)
+        && !nodes.dataNodes().containsKey(id);
   }
 
   private static List<String> sharedLogsCreatedBy(int dataNode, ClusterImage image) {

@@ -32,6 +32,7 @@ class CoreArchitectureTest {
                     "io.sluice.common.continuous",
                     "io.sluice.common.status..",
                     "io.sluice.common.credential..",
+                    "io.sluice.common.disk",
                     "io.sluice.common.feature",
                     "io.sluice.common.path..",
                     "io.sluice.common.problem",

@@ -37,25 +37,41 @@ final class ClusterServices {
   ClusterServices(NodeEnvironment node, NodeFault fault, Resources resources)
       throws IOException, StatusException, InterruptedException {
     Lane background = resources.addLane("catalog");
+    var seen = new SeenConfigNodes(node.settings.folder(Parameters.DN_SYSTEM_DIR));
     configNode =
         resources.add(
             new LeaderConfigNode(
                 node.options.configNodes(),
-                new SeenConfigNodes(node.settings.folder(Parameters.DN_SYSTEM_DIR)),
+                seen,
                 LeaderConfigNode.Options.DEFAULT,
                 node.tls,
                 node.clock));
     ClusterMembership membership =
         new ClusterMembership(node.options.membership(processId), configNode);
     StoredPipeTable storedPipes = new StoredPipeTable(node.settings.folder(Parameters.DN_SYNC_DIR));
-    joined =
-        membership.join(storedPipes.highestVersion(), NodeConfiguration.of(node.reconfiguration));
+    if (seen.nodes().size() > 1) {
+      // With a single ConfigNode there is no other to try, and the refusal explains what is wrong.
+      membership.knownCluster().ifPresent(configNode::restrictTo);
+    }
+    try {
+      joined =
+          membership.join(storedPipes.highestVersion(), NodeConfiguration.of(node.reconfiguration));
+    } catch (StatusException refusal) {
+      if (membership.isRemoved()) {
+        fault.removed(refusal.getMessage());
+      }
+      throw refusal;
+    }
+    configNode.restrictTo(joined.clusterId());
     node.useRunningSettings();
     storedPipes.update(joined.pipes());
     identity =
         resources.add(
             new IdentityWatch(
-                membership::confirm, IdentityWatch.Options.DEFAULT, node.clock, fault::end));
+                membership::confirm,
+                IdentityWatch.Options.DEFAULT,
+                node.clock,
+                why -> fault.refused(why, membership.isRemoved())));
     catalog =
         new CatalogCache(
             joined.catalog(),

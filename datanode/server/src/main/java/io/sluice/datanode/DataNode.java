@@ -15,6 +15,7 @@ import io.sluice.common.rpc.Endpoint;
 import io.sluice.common.rpc.MetadataVersions;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.frame.Opening;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.WallClock;
 import io.sluice.common.tls.CertificateWatch;
 import io.sluice.datanode.access.CatalogUsers;
@@ -76,6 +77,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class DataNode implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DataNode.class);
+  private static final int ELECTIONS_AT_ONCE = 8;
 
   private final NodeProblems problems = new NodeProblems();
   private final Resources resources;
@@ -156,6 +158,11 @@ public final class DataNode implements AutoCloseable {
     HttpService.start(node, cluster, problems, sessions, lines, sampler, resources);
     MqttStartup.start(node, cluster, sessions, lines, problems, resources);
     publishMetrics(pipes, clients, unknown);
+    // These run first at a stop, while the node still serves and forwards requests.
+    resources.add(
+        () -> regions.host.handOverAll(Lane.of("hand-over", ELECTIONS_AT_ONCE, Lane.UNLIMITED)));
+    resources.add(node.metrics.readiness()::stopping);
+    node.metrics.readiness().started(regions.host::unreadiness);
     LOG.info(
         "DataNode {} serves clients on port {}",
         cluster.nodeId(),
@@ -410,7 +417,7 @@ public final class DataNode implements AutoCloseable {
         .refreshedFor(node.metrics);
   }
 
-  /** Stops serving clients, then seals and closes the regions. */
+  /** Hands over its leadership, stops serving clients, and then seals and closes the regions. */
   @Override
   public void close() {
     resources.close();

@@ -3,6 +3,7 @@ package io.sluice.datanode;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.config.RestParameters;
 import io.sluice.common.config.Settings;
+import io.sluice.common.metrics.Readiness;
 import io.sluice.common.node.LastBackup;
 import io.sluice.common.node.NodeProblems;
 import io.sluice.common.time.WallClock;
@@ -10,6 +11,7 @@ import io.sluice.datanode.access.DefaultRootPassword;
 import io.sluice.datanode.http.HttpOptions;
 import io.sluice.datanode.http.HttpServer;
 import io.sluice.datanode.http.OpenApi;
+import io.sluice.datanode.http.ReadyRoute;
 import io.sluice.datanode.http.Route;
 import io.sluice.datanode.http.console.ConsoleFiles;
 import io.sluice.datanode.http.console.CookieLogins;
@@ -64,7 +66,13 @@ final class HttpService {
                     settings.get(RestParameters.PORT),
                     settings.get(RestParameters.BODY_BYTES_MAX)),
                 routes(
-                    settings.get(RestParameters.ROW_LIMIT), lines, logins, history, access, status),
+                    settings.get(RestParameters.ROW_LIMIT),
+                    lines,
+                    logins,
+                    history,
+                    access,
+                    status,
+                    node.metrics.readiness()),
                 logins,
                 node.certificates::httpPort,
                 node.metrics.registry(),
@@ -78,7 +86,8 @@ final class HttpService {
       CookieLogins logins,
       MetricHistory history,
       UserAccess access,
-      NodeStatus status) {
+      NodeStatus status,
+      Readiness readiness) {
     List<Route> routes = new ArrayList<>();
     routes.addAll(new RestApi(rowLimit).routes());
     routes.addAll(new InfluxApi(lines).routes());
@@ -87,6 +96,7 @@ final class HttpService {
     routes.add(history.route());
     routes.add(access.route());
     routes.add(status.route());
+    routes.add(ReadyRoute.of(readiness));
     routes.addAll(ConsoleFiles.routes());
     routes.add(OpenApi.route());
     return routes;

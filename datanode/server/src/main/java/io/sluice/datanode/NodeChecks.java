@@ -91,7 +91,21 @@ final class NodeChecks {
     checks.put(
         ProblemCode.READ_ONLY,
         () -> regions.disk.reason().map(reason -> "the node rejects all writes because " + reason));
-    checks.put(ProblemCode.DISK_LOW, this::lowDisk);
+    checks.put(
+        ProblemCode.DISK_FAILED,
+        () ->
+            regions.host.failedDisks().stream()
+                .findFirst()
+                .map("the data directory %s is missing or does not work"::formatted));
+    checks.put(
+        ProblemCode.DISK_LOW,
+        () ->
+            lowDisk()
+                .or(
+                    () ->
+                        regions.host.fullDisks().stream()
+                            .findFirst()
+                            .map("the disk of %s is full"::formatted)));
     checks.put(
         ProblemCode.BUDGET_LOW,
         () ->

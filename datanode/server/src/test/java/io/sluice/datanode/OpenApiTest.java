@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.sluice.common.metrics.Readiness;
 import io.sluice.common.node.NodeProblems;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.TimePrecision;
@@ -52,7 +53,8 @@ class OpenApiTest {
         new MetricHistory(1, MonotonicClock.SYSTEM, WallClock.SYSTEM),
         new UserAccess(() -> false),
         new NodeStatus(
-            1, new SimpleMeterRegistry(), new NodeProblems(), Optional::empty, WallClock.SYSTEM));
+            1, new SimpleMeterRegistry(), new NodeProblems(), Optional::empty, WallClock.SYSTEM),
+        new Readiness());
   }
 
   private static boolean servesPages(Route route) {

@@ -17,6 +17,12 @@ public interface RaftWorld {
   /** Returns the running server of a node, if a message from this node reaches it now. */
   Optional<SimRaftServer> reach(int node);
 
+  /**
+   * Returns whether requests arrive here. The replies to this node's own requests arrive in any
+   * case.
+   */
+  boolean acceptsConnections();
+
   /** Blocks the caller while the simulation continues, and returns the condition. */
   boolean await(BooleanSupplier done, long waitMs);
 

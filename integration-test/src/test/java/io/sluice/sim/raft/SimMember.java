@@ -439,6 +439,11 @@ final class SimMember implements RaftGroup {
   }
 
   @Override
+  public long highestCommit() {
+    return status().committedIndex();
+  }
+
+  @Override
   public long slowestCommit() {
     return leading == null ? committed : leading.slowestCommit();
   }

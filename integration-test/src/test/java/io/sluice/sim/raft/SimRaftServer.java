@@ -49,6 +49,7 @@ public final class SimRaftServer implements RaftGroups {
         () ->
             around
                 .reach(node)
+                .filter(server -> server.around.acceptsConnections())
                 .map(server -> server.members.get(group))
                 .filter(SimMember::runs)
                 .ifPresent(

@@ -89,7 +89,7 @@ final class Clients {
       // Another node may know the region and forward the write to a leader that does not.
       boolean known =
           node.catalog.containsKey(model.id) || cluster.configNode.catalog().containsKey(model.id);
-      if (node.runs() && known && !node.diskFull()) {
+      if (node.runs() && known && !node.diskFull() && !node.firewalled) {
         node.host
             .find(model.id)
             .or(() -> blocking(() -> node.host.use(model.id)))

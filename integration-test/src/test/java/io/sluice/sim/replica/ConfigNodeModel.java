@@ -32,6 +32,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -264,7 +265,7 @@ final class ConfigNodeModel {
   }
 
   private void advance() {
-    Action action = RegionSteps.next(log(), change, seen());
+    Action action = RegionSteps.next(log(), change, seen(), unknown());
     if (!execute(cluster.log, action)
         || action instanceof Action.First
         || action instanceof Action.TransferLeader
@@ -283,6 +284,12 @@ final class ConfigNodeModel {
         change = null;
       }
     }
+  }
+
+  private Set<Integer> unknown() {
+    return replicas.stream()
+        .filter(node -> !heartbeats.containsKey(node))
+        .collect(Collectors.toSet());
   }
 
   private RegionChange at(RegionChange.Step step) {

@@ -5,6 +5,7 @@ import static io.sluice.sim.replica.ReplicaFault.CLEAN_RESTART;
 import static io.sluice.sim.replica.ReplicaFault.CLOUD_OUTAGE;
 import static io.sluice.sim.replica.ReplicaFault.CONFIG_NODE_CUT;
 import static io.sluice.sim.replica.ReplicaFault.CRASH_AT_FILE_OPERATION;
+import static io.sluice.sim.replica.ReplicaFault.FIREWALL;
 import static io.sluice.sim.replica.ReplicaFault.FULL_CONFIG_NODE;
 import static io.sluice.sim.replica.ReplicaFault.FULL_DISK;
 import static io.sluice.sim.replica.ReplicaFault.IO_ERRORS;
@@ -48,6 +49,7 @@ final class Faults {
           ISOLATION,
           ISOLATION,
           ONE_WAY_CUT,
+          FIREWALL,
           CONFIG_NODE_CUT,
           OUTDATED_AT_DELETION,
           SLOW_COPIES,
@@ -218,6 +220,7 @@ final class Faults {
               IntStream.rangeClosed(random.nextInt(2), cluster.nodes.size()).boxed().toList(),
               durationMs);
       case ONE_WAY_CUT -> cutOneWay(node, pick(cluster.nodes), durationMs);
+      case FIREWALL -> set(closed -> node.firewalled = closed, List.of(node), durationMs);
       case CONFIG_NODE_CUT -> withholdCatalog(node, durationMs);
       case SLOW_COPIES -> set(slow -> node.copiesSlowly = slow, List.of(node), durationMs);
       case OUTDATED_AT_DELETION -> deleteBehindItsBack(leader().orElse(node), durationMs);

@@ -41,7 +41,8 @@ final class MetadataLog implements MetadataSupervisor.Log, RaftGroup.Host {
             new DiskReserve(disk.folder(), SimNode.RESERVE_BYTES),
             RaftGroup.ELECTION_TIMEOUT_MS);
     process.runtime.repeat(
-        MetadataSupervisor.OBSERVE_EVERY_MS, () -> supervisor.observe(cluster.world.nowMs()));
+        MetadataSupervisor.OBSERVE_EVERY_MS,
+        () -> supervisor.observe(false, cluster.world.nowMs()));
   }
 
   private void open(boolean create) throws IOException {

@@ -77,8 +77,11 @@ final class ReplicaCluster {
     return cuts.isEmpty() || !cuts.contains(List.of(from, to));
   }
 
-  boolean connected(int one, int other) {
-    return passes(one, other) && passes(other, one);
+  /** Returns whether a call of one node to another gets an answer. */
+  boolean connected(int caller, int callee) {
+    return passes(caller, callee)
+        && passes(callee, caller)
+        && (callee == ConfigNodeModel.ID || !node(callee).firewalled);
   }
 
   Optional<DeviceExpiry> expiry(String database) {

@@ -10,6 +10,8 @@ enum ReplicaFault {
   ALL_POWER_CUT,
   ISOLATION,
   ONE_WAY_CUT,
+  /** Nobody can connect to a node, while its own connections work. */
+  FIREWALL,
   CONFIG_NODE_CUT,
   OUTDATED_AT_DELETION,
   SLOW_COPIES,

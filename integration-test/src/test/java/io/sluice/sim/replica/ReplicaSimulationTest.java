@@ -68,6 +68,24 @@ class ReplicaSimulationTest {
   }
 
   @Test
+  void aLeaderThatAcceptsNoConnectionsHandsOver() {
+    for (long seed = 1; seed <= 5; seed++) {
+      var history =
+          new ReplicaHistory(
+              seed, random -> new Scenario(3, true, 0, false, false, false, 400, 0), false);
+      SimNode leader = history.cluster.node(1);
+      history.world.calm = true;
+      history.world.after(
+          20_000,
+          () -> {
+            assertThat(leader.replica().orElseThrow().leads()).isTrue();
+            history.faults.begin(ReplicaFault.FIREWALL, leader, 20_000);
+          });
+      history.run(40_000);
+    }
+  }
+
+  @Test
   void aSeedIsOneHistory() {
     for (long seed = 1; seed <= 10; seed++) {
       ReplicaHistory one = ReplicaHistory.random(seed, false);

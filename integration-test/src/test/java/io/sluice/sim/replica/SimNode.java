@@ -51,6 +51,7 @@ final class SimNode {
 
   boolean lacksRoomToMerge;
   boolean copiesSlowly;
+  boolean firewalled;
   boolean cannotFetchCatalog;
 
   private final ReplicaCluster cluster;
@@ -156,6 +157,13 @@ final class SimNode {
   }
 
   void stop() {
+    if (runs()) {
+      try {
+        host.handOverAll(Runnable::run);
+      } catch (InterruptedException e) {
+        throw new AssertionError(e);
+      }
+    }
     if (runs()) {
       started = false;
       host.close();

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 /** The calls of one process to the other DataNodes. Each takes time, and may fail. */
@@ -36,9 +37,7 @@ final class SimPeers implements PeerReplicas {
 
   private RegionHost reach(int node) throws IOException {
     process.await(() -> false, cluster.world.between(1, 10));
-    if (!process.await(
-            () -> cluster.connected(self.id, node) && cluster.node(node).runs(), UNREACHABLE_MS)
-        || !process.alive()) {
+    if (!process.await(() -> reaches(node), UNREACHABLE_MS) || !process.alive()) {
       throw new IOException("DataNode " + node + " cannot be reached");
     }
     return cluster.node(node).host;
@@ -99,6 +98,21 @@ final class SimPeers implements PeerReplicas {
     } catch (StatusException e) {
       throw new IOException(e);
     }
+  }
+
+  @Override
+  public CompletableFuture<Optional<Boolean>> callBack(int node) {
+    Optional<Boolean> connects =
+        Optional.of(cluster.connected(node, self.id)).filter(any -> reaches(node));
+    var answer = new CompletableFuture<Optional<Boolean>>();
+    cluster.world.after(
+        connects.orElse(false) ? 10 : UNREACHABLE_MS, () -> answer.complete(connects));
+    return answer;
+  }
+
+  @Override
+  public boolean reaches(int node) {
+    return cluster.connected(self.id, node) && cluster.node(node).runs();
   }
 
   @Override

@@ -37,6 +37,11 @@ final class SimProcess implements RaftWorld {
   }
 
   @Override
+  public boolean acceptsConnections() {
+    return id == ConfigNodeModel.ID || !cluster.node(id).firewalled;
+  }
+
+  @Override
   public Optional<SimRaftServer> reach(int node) {
     return cluster.reach(id, node).map(other -> other.process.raft);
   }

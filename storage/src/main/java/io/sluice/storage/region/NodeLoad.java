@@ -1,5 +1,6 @@
 package io.sluice.storage.region;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -7,17 +8,23 @@ import java.util.UUID;
 /**
  * What a node stores, for the balancer.
  *
- * @param regionBytes the size of each region's files
- * @param logBytes the same for each log, including files that have arrived for a copy
+ * @param logBytes the size of each open log's files, including those that have arrived for a copy
  * @param impairedLogs those with a region that does not serve here
- * @param roomBytes what a new replica may occupy
- * @param freeBytes on the fullest disk that answers
+ * @param disks those that work
+ * @param sizeBytes of these disks together
  * @param logBytesMax larger logs cannot be spread over the node's disks
  */
 public record NodeLoad(
-    Map<UUID, Long> regionBytes,
+    Map<UUID, RegionFigures> regions,
     Map<UUID, Long> logBytes,
     Set<UUID> impairedLogs,
-    long roomBytes,
-    long freeBytes,
-    long logBytesMax) {}
+    List<Disk> disks,
+    long sizeBytes,
+    long logBytesMax) {
+  /**
+   * A disk, without the space that rows in memory need.
+   *
+   * @param roomBytes what can be added before it rejects writes
+   */
+  public record Disk(long roomBytes, long freeBytes, Set<UUID> logs) {}
+}

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 /** A node without other nodes. */
@@ -16,6 +17,16 @@ public class NoPeers implements PeerReplicas {
   @Override
   public Sharing sharing(UUID log, int leader) throws IOException {
     throw unreachable(leader);
+  }
+
+  @Override
+  public CompletableFuture<Optional<Boolean>> callBack(int node) {
+    return CompletableFuture.completedFuture(Optional.empty());
+  }
+
+  @Override
+  public boolean reaches(int node) {
+    return false;
   }
 
   @Override

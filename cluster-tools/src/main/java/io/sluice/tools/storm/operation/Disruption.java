@@ -48,15 +48,20 @@ record Disruption(Fault fault, int delayMs, int durationMs, List<Operation> mean
         durationMs(mix));
   }
 
-  /** Draws an outage between the clusters, an isolated node, or a cut in one direction. */
+  /**
+   * Draws an outage between the clusters, an isolated node, a node that accepts or opens no
+   * connections, or one such cut.
+   */
   static Disruption drawPartition(Mix mix) {
     NodeName node = mix.inTurn(mix.topology().nodes());
     Fault fault =
-        switch (mix.between(1, 3)) {
+        switch (mix.between(1, 5)) {
           case 1 ->
               new Fault.Partition(
                   mix.topology().nodesOf(Side.EDGE), mix.topology().nodesOf(Side.CLOUD), true);
           case 2 -> new Fault.Partition(List.of(node), others(mix, node), true);
+          case 3 -> new Fault.Partition(others(mix, node), List.of(node), false);
+          case 4 -> new Fault.Partition(List.of(node), others(mix, node), false);
           default ->
               new Fault.Partition(List.of(node), List.of(mix.oneOf(others(mix, node))), false);
         };

@@ -3,6 +3,7 @@ package io.sluice.confignode.core.balance;
 import io.sluice.confignode.core.command.BalanceCommand;
 import io.sluice.confignode.core.command.Command;
 import io.sluice.confignode.core.command.RegionCommand;
+import io.sluice.confignode.core.metadata.ClusterImage;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -32,7 +33,12 @@ public record BalanceStep(
   }
 
   /** Returns the command that begins the step. */
-  public Command command(RegionCommand.Nodes nodes, Supplier<UUID> newLog) {
+  public BalanceCommand.Planned command(
+      ClusterImage planned, RegionCommand.Nodes nodes, Supplier<UUID> newLog) {
+    return new BalanceCommand.Planned(planned, logId, command(nodes, newLog));
+  }
+
+  private Command command(RegionCommand.Nodes nodes, Supplier<UUID> newLog) {
     return switch (action) {
       case SPLIT -> new BalanceCommand.Split(logId, newLog.get(), regionIds);
       case MOVE -> new RegionCommand.Migrate(logId, from, to, nodes);

@@ -1,13 +1,12 @@
 package io.sluice.confignode.core.balance;
 
+import io.sluice.common.disk.DiskRoom;
 import io.sluice.confignode.core.metadata.LogSplit;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -17,17 +16,19 @@ import java.util.stream.Stream;
  */
 record Evening(Layout layout, Measure measure) {
   /** A node is even if it is within this fraction of the mean. */
-  static final double TOLERANCE = 0.05;
+  private static final double TOLERANCE = 0.05;
 
-  /** A shift may reverse the gap between two nodes only by half, so that it does not return. */
-  private static final double GAP_SHIFTED_MAX = 0.75;
+  /**
+   * A shift may exceed the amount that levels two nodes only by half, so that it does not return.
+   */
+  private static final double OVERSHOOT_MAX = 1.5;
 
   /** A log is still shifted whole if it has grown by this factor since it was split off. */
   private static final double GROWTH_MAX = 1.25;
 
   /** What is evened out. */
   enum Measure {
-    /** The bytes that each node stores. */
+    /** The bytes that each node stores, in proportion to the size of its disks. */
     DATA,
     /** The number of regions that each node leads. */
     LEADS
@@ -46,36 +47,71 @@ record Evening(Layout layout, Measure measure) {
         .filter(log -> measure == Measure.DATA || log.replicas.get(0) == node);
   }
 
-  /** Returns the load of each node. */
-  SortedMap<Integer, Long> loads() {
-    SortedMap<Integer, Long> loads = new TreeMap<>();
-    layout
-        .nodes
-        .keySet()
-        .forEach(node -> loads.put(node, logsOf(node).mapToLong(this::weight).sum()));
-    return loads;
+  /** What a node has, and its size relative to the others. */
+  private record Level(int node, long load, double size) {
+    double height() {
+      return load / size;
+    }
+
+    /** Returns the amount whose shift makes both nodes equally high. */
+    double above(Level low) {
+      return (height() - low.height()) / (1 / size + 1 / low.size);
+    }
+  }
+
+  /** Returns the nodes that stay, the lowest first. */
+  private List<Level> levels() {
+    List<Layout.Node> nodes =
+        layout.nodes.values().stream()
+            .filter(node -> node.staying && !node.disks.isEmpty())
+            .toList();
+    long unit =
+        measure == Measure.LEADS
+            ? 0
+            : nodes.stream().mapToLong(node -> node.limits.sizeBytes()).min().orElse(0);
+    return nodes.stream()
+        .map(
+            node ->
+                new Level(
+                    node.id,
+                    logsOf(node.id).mapToLong(this::weight).sum(),
+                    unit == 0 ? 1 : (double) node.limits.sizeBytes() / unit))
+        .sorted(Comparator.comparingDouble(Level::height))
+        .toList();
+  }
+
+  private static double mean(List<Level> levels) {
+    return levels.stream().mapToDouble(Level::load).sum()
+        / levels.stream().mapToDouble(Level::size).sum();
+  }
+
+  /** Returns the nodes that stay, the one with the least for its size first. */
+  List<Integer> lowestFirst() {
+    return levels().stream().map(Level::node).toList();
   }
 
   /** Plans one step. Returns false if the nodes are even, or if nothing can be shifted. */
   boolean step() {
-    Map<Integer, Long> loads = loads();
-    double mean = loads.values().stream().mapToLong(Long::longValue).average().orElse(0);
+    List<Level> rising = levels();
+    double mean = mean(rising);
     double slack = TOLERANCE * mean;
-    List<Integer> rising =
-        loads.keySet().stream().sorted(Comparator.comparing(loads::get)).toList();
     for (int i = rising.size() - 1; i > 0; i--) {
-      for (int to : rising.subList(0, i)) {
-        long high = loads.get(rising.get(i));
-        long low = loads.get(to);
-        if (high - low <= slack || (high <= mean + slack && low >= mean - slack)) {
+      Level from = rising.get(i);
+      for (Level to : rising.subList(0, i)) {
+        double over = from.height() - mean;
+        double under = mean - to.height();
+        if (over + under <= slack || (over <= slack && under <= slack)) {
           break;
         }
         // Each of the two may pass the mean a little, so that fewer logs are needed.
-        double amount = (high - low) / 2.0;
-        if (low < mean && mean < high) {
-          amount = Math.min(amount, Math.min(high - mean, mean - low) + slack / 2);
+        double amount = from.above(to);
+        if (over > 0 && under > 0) {
+          amount =
+              Math.min(
+                  amount,
+                  Math.min((over + slack / 2) * from.size(), (under + slack / 2) * to.size()));
         }
-        if (shift(rising.get(i), to, amount, GAP_SHIFTED_MAX * (high - low))) {
+        if (shift(from.node(), to.node(), amount, OVERSHOOT_MAX * from.above(to))) {
           return true;
         }
       }
@@ -83,14 +119,42 @@ record Evening(Layout layout, Measure measure) {
     return false;
   }
 
+  /** Returns why the data is uneven although no step remains. */
+  Optional<String> obstacle() {
+    List<Level> rising = levels();
+    double gapMax = 2 * TOLERANCE * mean(rising);
+    for (Level to : rising) {
+      for (Level from : rising) {
+        if (from.height() - to.height() > gapMax
+            && OVERSHOOT_MAX * from.above(to) >= Layout.REGION_BYTES_MIN
+            && logsOf(from.node())
+                .anyMatch(log -> !log.parts.isEmpty() && !log.replicas.contains(to.node()))) {
+          return Optional.of(obstacle(to.node(), from.above(to)));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private String obstacle(int node, double lackingBytes) {
+    if (layout.nodes.get(node).takesBytes(DiskRoom.AMPLE) < lackingBytes) {
+      return "DataNode " + node + " has no room for its share of the data.";
+    } else if (layout.logs.stream().anyMatch(log -> log.pinned)) {
+      return "Some regions are pinned. UNPIN REGIONS lets the balancer move them.";
+    } else if (!layout.logs.stream().allMatch(Layout.Log::isComplete)) {
+      return "Regions stay where they are while a replica in their log is unreachable or has failed. See SHOW REGIONS.";
+    }
+    return "No further move would help: the regions are too large, or the nodes are short of memory for schemas or logs.";
+  }
+
   private boolean shift(int from, int to, double wanted, double most) {
-    Layout.Node target = layout.nodes.get(to);
-    double amount = measure == Measure.DATA ? Math.min(wanted, (double) target.roomBytes) : wanted;
+    double room = (double) layout.nodes.get(to).takesBytes(DiskRoom.AMPLE);
+    double amount = measure == Measure.DATA ? Math.min(wanted, room) : wanted;
     List<Layout.Log> candidates =
         logsOf(from)
-            .filter(log -> !log.pinned && !log.parts.isEmpty() && layout.isComplete(log))
-            .filter(log -> log.replicas.contains(to) == (measure == Measure.LEADS))
-            .filter(log -> measure == Measure.DATA || target.limits.roomBytes() > 0)
+            .filter(log -> !log.pinned && !log.parts.isEmpty() && log.isComplete())
+            .filter(
+                log -> measure == Measure.DATA ? !log.replicas.contains(to) : log.isWritableOn(to))
             .sorted(Comparator.comparingLong((Layout.Log log) -> -weight(log)))
             .toList();
     for (Layout.Log log : candidates) {
@@ -147,7 +211,7 @@ record Evening(Layout layout, Measure measure) {
   private boolean take(Layout.Log log, List<Layout.Part> parts, int from, int to) {
     boolean whole = parts.size() == log.parts.size();
     if (parts.isEmpty()
-        || (measure == Measure.DATA && !layout.nodes.get(to).fits(parts))
+        || (measure == Measure.DATA && !layout.nodes.get(to).takes(log, parts, DiskRoom.AMPLE))
         || !(whole || layout.canSplit(log))) {
       return false;
     } else if (!whole) {

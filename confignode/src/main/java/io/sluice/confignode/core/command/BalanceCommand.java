@@ -10,6 +10,7 @@ import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.core.metadata.Region;
 import io.sluice.confignode.core.metadata.RegionChange;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,36 @@ public sealed interface BalanceCommand extends Command {
   @Override
   default Optional<Feature> requiredFeature() {
     return Optional.of(Feature.BALANCING);
+  }
+
+  /**
+   * A step of the plan for an earlier image. Does nothing if a statement has changed its log since.
+   */
+  record Planned(ClusterImage earlier, int logId, Command step) implements BalanceCommand {
+    @Override
+    public Optional<Feature> requiredFeature() {
+      return step.requiredFeature();
+    }
+
+    @Override
+    public List<MetadataRecord> decide(ClusterImage image, long nowMs) throws StatusException {
+      return premises(image).equals(premises(earlier)) ? step.decide(image, nowMs) : List.of();
+    }
+
+    /** A new database in the log may need the replica that the step removes. */
+    private List<?> premises(ClusterImage image) {
+      return Arrays.asList(
+          image.databases().regions().get(logId),
+          image.balance().pinned().get(logId),
+          step instanceof RegionCommand.RemoveReplica
+              ? image.databases().regionsByLog().get(logId)
+              : null);
+    }
+
+    @Override
+    public String toString() {
+      return step.toString();
+    }
   }
 
   /**
@@ -226,7 +257,7 @@ public sealed interface BalanceCommand extends Command {
     return log != null
         && log.unconfirmed().isEmpty()
         && !image.databases().changes().containsKey(logId)
-        && image.balance().splits().values().stream()
-            .noneMatch(split -> split.logId() == logId || split.newLog().equals(log.uuid()));
+        && !image.balance().splits().containsKey(logId)
+        && image.balance().splitInto(log.uuid()).isEmpty();
   }
 }

@@ -15,6 +15,7 @@ public sealed interface Command
         NodeCommand,
         CheckedRegistration,
         DatabaseCommand,
+        DropEmptyLogs,
         FunctionCommand,
         JoinCommand,
         ManagementCommand,

@@ -15,6 +15,7 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -38,6 +39,8 @@ public sealed interface DatabaseCommand extends Command {
    * @param regionUuids freshly drawn, one for each region
    * @param logUuids one for each disk of these nodes, for shared logs that are missing; empty while
    *     some node does not know shared logs: each region gets a log of its own
+   * @param impaired by log, the nodes whose replica could not accept writes, as on a full or
+   *     missing disk
    * @param ttlMs above 0, or {@link Database#NO_TTL}
    */
   record CreateDatabase(
@@ -48,6 +51,7 @@ public sealed interface DatabaseCommand extends Command {
       Map<Integer, Integer> replicasMax,
       List<UUID> regionUuids,
       List<UUID> logUuids,
+      Map<UUID, Set<Integer>> impaired,
       long ttlMs)
       implements DatabaseCommand {
     /** One whose regions have logs of their own, and whose points never expire. */
@@ -66,6 +70,7 @@ public sealed interface DatabaseCommand extends Command {
           replicasMax,
           regionUuids,
           List.of(),
+          Map.of(),
           Database.NO_TTL);
     }
 

@@ -31,14 +31,15 @@ record NewRegions(ClusterImage image, DatabaseCommand.CreateDatabase wish, long 
    */
   List<Region> inSharedLogs() {
     List<Region> existing = sharedLogs();
-    List<Region> logs = new ArrayList<>(existing.stream().filter(this::available).toList());
-    // A shared log is never removed, so those that are unavailable for now count too.
+    List<Region> available = existing.stream().filter(this::available).toList();
+    List<Region> logs = new ArrayList<>(healthiest(available));
+    // Logs that are unavailable for now count too, because they stay.
     int missing = Math.max(wish.logUuids().size() - existing.size(), nodesWithout(existing));
     int wanted = Math.max(missing, logs.isEmpty() ? 1 : 0);
     List<Region> made = groups("", wish.logUuids().subList(0, wanted));
     logs.addAll(made);
     Map<Integer, Integer> regionsIn = regionsInLogs();
-    logs = inTurns(logs, regionsIn);
+    logs = inTurns(logs.isEmpty() ? available : logs, regionsIn);
     List<Region> regions = new ArrayList<>(made);
     for (int i = 0; i < wish.regionUuids().size() && !logs.isEmpty(); i++) {
       Region log = logs.get(i % logs.size());
@@ -54,6 +55,21 @@ record NewRegions(ClusterImage image, DatabaseCommand.CreateDatabase wish, long 
               log.id()));
     }
     return regions;
+  }
+
+  /**
+   * Returns the logs without an impaired replica, or else those with a majority of healthy ones.
+   */
+  private List<Region> healthiest(List<Region> logs) {
+    List<Region> healthy =
+        logs.stream().filter(log -> !wish.impaired().containsKey(log.uuid())).toList();
+    return healthy.isEmpty() ? logs.stream().filter(this::hasHealthyMajority).toList() : healthy;
+  }
+
+  private boolean hasHealthyMajority(Region log) {
+    Set<Integer> healthy = new HashSet<>(wish.dataNodes());
+    healthy.removeAll(wish.impaired().get(log.uuid()));
+    return log.majority(healthy);
   }
 
   /**
@@ -108,17 +124,17 @@ record NewRegions(ClusterImage image, DatabaseCommand.CreateDatabase wish, long 
     Set<Integer> running = Set.copyOf(wish.dataNodes());
     return log.majority(running)
         || log.replicas().stream()
-            .allMatch(node -> running.contains(node) || image.nodes().removing().contains(node));
+            .allMatch(
+                node ->
+                    running.contains(node)
+                        || (image.nodes().removing().contains(node)
+                            && !image.nodes().silent().contains(node)));
   }
 
   /** By log. */
   private Map<Integer, Integer> regionsInLogs() {
     Map<Integer, Integer> regionsIn = new HashMap<>();
-    for (Region region : image.databases().regions().values()) {
-      if (!region.sharedLog() && region.phase() != Region.Phase.DRAINING) {
-        regionsIn.merge(region.log(), 1, Integer::sum);
-      }
-    }
+    image.databases().regionsByLog().forEach((log, regions) -> regionsIn.put(log, regions.size()));
     return regionsIn;
   }
 

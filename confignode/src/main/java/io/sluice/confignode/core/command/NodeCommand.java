@@ -9,6 +9,7 @@ import io.sluice.confignode.core.metadata.DataNodeMember;
 import io.sluice.confignode.core.metadata.Identity;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.UUID;
@@ -177,7 +178,9 @@ public sealed interface NodeCommand extends Command {
             + " "
             + id
             + " was removed from this cluster. To add it as a new node, start it with an"
-            + " empty directory."
+            + " empty directory. Empty only the directories of the "
+            + kind
+            + ", because another node may share its home."
         : kind
             + " "
             + id
@@ -192,7 +195,11 @@ public sealed interface NodeCommand extends Command {
         + id
         + " is already registered with these addresses ("
         + addresses
-        + "). Start that node with its own data directory, or choose other ports.";
+        + "). Start that node with its own data directory, or choose other ports. If its directory is lost, run REMOVE "
+        + kind.toUpperCase(Locale.ROOT)
+        + " "
+        + id
+        + " first.";
   }
 
   private static StatusException refused(String text) {

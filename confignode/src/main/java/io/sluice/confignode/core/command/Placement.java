@@ -8,7 +8,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -17,25 +16,20 @@ import java.util.TreeMap;
  * together is spread too. A shared log counts as one replica, however many regions are in it. Made
  * for one decision.
  */
-public final class Placement {
+final class Placement {
   private final Map<Integer, Integer> replicas = new TreeMap<>();
   private final Map<Integer, Integer> leads = new TreeMap<>();
 
   /** Counts what {@code image} has, and what its changes under way will bring. */
-  public Placement(ClusterImage image) {
+  Placement(ClusterImage image) {
     for (Region region : image.databases().logs()) {
       count(region.replicas());
     }
     for (RegionChange change : image.databases().changes().values()) {
       if (change.takesIn()) {
-        expect(change.to());
+        replicas.merge(change.to(), 1, Integer::sum);
       }
     }
-  }
-
-  /** One more replica will be on {@code node}. */
-  public void expect(int node) {
-    replicas.merge(node, 1, Integer::sum);
   }
 
   private void count(List<Integer> dealt) {
@@ -65,11 +59,6 @@ public final class Placement {
       count(chosen);
     }
     return List.copyOf(chosen);
-  }
-
-  /** The node of {@code nodes} with the fewest replicas. */
-  public Optional<Integer> leastLoaded(Collection<Integer> nodes) {
-    return nodes.stream().min(byCount(replicas));
   }
 
   /**

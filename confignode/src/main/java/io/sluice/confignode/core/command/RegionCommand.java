@@ -10,7 +10,7 @@ import io.sluice.confignode.core.metadata.StaleReplica;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.UUID;
 
 /**
  * Wishes about where a region's replicas are. The first three begin a change, {@link Advance}
@@ -25,11 +25,17 @@ public sealed interface RegionCommand extends Command {
    * @param up answer: not Unknown
    * @param sharing know shared logs: only they may be given replicas of one
    * @param schemas limits which replicas each of them may be given
+   * @param led the logs that have a leader
    */
-  record Nodes(Set<Integer> running, Set<Integer> up, Set<Integer> sharing, SchemaRoom schemas) {
-    /** Nodes that have not reported their schema memory. */
+  record Nodes(
+      Set<Integer> running,
+      Set<Integer> up,
+      Set<Integer> sharing,
+      SchemaRoom schemas,
+      Set<UUID> led) {
+    /** Nodes that have reported neither their schema memory nor their replicas. */
     public Nodes(Set<Integer> running, Set<Integer> up, Set<Integer> sharing) {
-      this(running, up, sharing, SchemaRoom.UNLIMITED);
+      this(running, up, sharing, SchemaRoom.UNLIMITED, Set.of());
     }
 
     public Nodes {
@@ -38,13 +44,14 @@ public sealed interface RegionCommand extends Command {
       sharing = Set.copyOf(sharing);
     }
 
-    /** Those that may be given a replica of this shared log, or region with a log of its own. */
-    public Set<Integer> placesFor(Region log) {
-      Set<Integer> places = new TreeSet<>(running);
-      if (log.sharedLog()) {
-        places.retainAll(sharing);
-      }
-      return places;
+    /** Returns whether a node may be given a replica of a log. */
+    public boolean accepts(Region log, int node) {
+      return running.contains(node) && (!log.sharedLog() || sharing.contains(node));
+    }
+
+    /** A log that was reset has a leader without a majority of the recorded replicas. */
+    boolean hasQuorum(Region log) {
+      return log.majority(up) || led.contains(log.uuid());
     }
   }
 
@@ -202,7 +209,7 @@ public sealed interface RegionCommand extends Command {
     if (!nodes.running().contains(node)) {
       throw refused("DataNode " + node + " is not Running and cannot receive a replica");
     }
-    if (!nodes.placesFor(log).contains(node)) {
+    if (!nodes.accepts(log, node)) {
       throw refused(
           "DataNode "
               + node
@@ -263,7 +270,7 @@ public sealed interface RegionCommand extends Command {
               + unmade
               + ". Try again later.");
     }
-    if (!log.majority(nodes.up())) {
+    if (!nodes.hasQuorum(log)) {
       throw refused(
           "region "
               + regionId

@@ -49,10 +49,7 @@ public sealed interface RemovalCommand extends Command {
 
     private void checkCopies(ClusterImage image) throws StatusException {
       List<Integer> lost =
-          held(image).stream()
-              .filter(region -> !region.majority(nodes.up()))
-              .map(Region::id)
-              .toList();
+          held(image).stream().filter(region -> !nodes.hasQuorum(region)).map(Region::id).toList();
       if (!lost.isEmpty()) {
         throw refused(
             "DataNode "
@@ -60,7 +57,7 @@ public sealed interface RemovalCommand extends Command {
                 + " cannot be removed: "
                 + image.databases().regionsIn(lost)
                 + " have no quorum of reachable replicas, so their data could be lost. Start"
-                + " the unreachable DataNodes first.");
+                + " the unreachable DataNodes first. If they are lost, see docs/operate/recovery.md.");
       }
     }
 
@@ -70,7 +67,7 @@ public sealed interface RemovalCommand extends Command {
       others.removeAll(image.nodes().removing());
       List<Integer> homeless = new ArrayList<>();
       int needed = 0;
-      for (Region region : image.databases().logs()) {
+      for (Region region : image.databases().usedLogs()) {
         Set<Integer> places = new TreeSet<>(others);
         places.removeAll(region.replicas());
         Set<Integer> leaving = new TreeSet<>(region.replicas());
@@ -99,7 +96,7 @@ public sealed interface RemovalCommand extends Command {
     }
 
     private List<Region> held(ClusterImage image) {
-      return image.databases().logs().stream()
+      return image.databases().usedLogs().stream()
           .filter(region -> region.replicas().contains(id))
           .toList();
     }

@@ -3,6 +3,8 @@ package io.sluice.confignode.core.metadata;
 import io.sluice.common.collect.PersistentMap;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 
 /**
  * What the balancer has to remember.
@@ -43,5 +45,10 @@ public record BalanceImage(
     pinned.keySet().forEach(log -> records.add(new MetadataRecord.LogPinned(log, true)));
     resizing.keySet().forEach(name -> records.add(new MetadataRecord.DatabaseResizing(name, true)));
     return records;
+  }
+
+  /** Returns the split that is creating a log. */
+  public Optional<LogSplit> splitInto(UUID log) {
+    return splits.values().stream().filter(split -> split.newLog().equals(log)).findFirst();
   }
 }

@@ -7,10 +7,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Databases by name and regions by id, draining ones and shared logs too.
@@ -57,6 +59,19 @@ public record DatabasesImage(
     return regions.values().stream()
         .filter(r -> r.log() == Region.OWN_LOG && r.phase() != Region.Phase.DRAINING)
         .toList();
+  }
+
+  /** Returns the regions that hold data, by the ID of their log. Empty logs are absent. */
+  public Map<Integer, List<Region>> regionsByLog() {
+    return regions.values().stream()
+        .filter(region -> !region.sharedLog() && region.phase() != Region.Phase.DRAINING)
+        .collect(Collectors.groupingBy(Region::logId));
+  }
+
+  /** Returns the logs that hold data, by ID. */
+  public List<Region> usedLogs() {
+    Set<Integer> used = regionsByLog().keySet();
+    return logs().stream().filter(log -> used.contains(log.id())).toList();
   }
 
   /**

@@ -1,14 +1,10 @@
 package io.sluice.confignode.core.region;
 
 import io.sluice.common.config.HostPort;
-import io.sluice.confignode.core.command.Placement;
 import io.sluice.confignode.core.command.RegionCommand;
-import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.NodesImage;
 import io.sluice.confignode.core.metadata.Region;
 import io.sluice.confignode.core.metadata.RegionChange;
-import io.sluice.confignode.core.metadata.StaleReplica;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -61,8 +57,10 @@ public final class RegionSteps {
    * one looks again.
    *
    * @param seen the replicas on DataNodes that answer
+   * @param down the DataNodes that are Unknown
    */
-  public static Action next(Region region, RegionChange change, List<ReplicaSeen> seen) {
+  public static Action next(
+      Region region, RegionChange change, List<ReplicaSeen> seen, Set<Integer> down) {
     if (change.step() == RegionChange.Step.CREATING) {
       return new Action.Create(change.to());
     }
@@ -82,6 +80,8 @@ public final class RegionSteps {
     }
     SortedSet<Integer> members = new TreeSet<>(region.replicas());
     members.removeAll(failed);
+    // After a reset or an interrupted rebuild, a node that is down could never be added again.
+    members.removeIf(node -> down.contains(node) && !leader.get().members().containsKey(node));
     if (change.step() == RegionChange.Step.ADDING) {
       members.add(change.to());
       return new Action.ChangeMembers(leader.get().dataNode(), members);
@@ -248,49 +248,8 @@ public final class RegionSteps {
         && ReplicaSeen.at(seen, node).filter(ReplicaSeen::failed).isPresent();
   }
 
-  /**
-   * What takes replicas off nodes that are being removed, for logs without a change: each moves to
-   * the Running node with the fewest, or goes when every node that stays has one.
-   *
-   * @param atOnce moves under way off one node at most
-   */
-  public static List<RegionCommand> drains(
-      ClusterImage image, RegionCommand.Nodes known, int atOnce) {
-    List<RegionCommand> moves = new ArrayList<>();
-    Set<Integer> staying = new TreeSet<>(image.nodes().dataNodes().keySet());
-    staying.removeAll(image.nodes().removing());
-    Placement placement = new Placement(image);
-    for (int leaving : image.nodes().removing()) {
-      long underWay =
-          image.databases().changes().values().stream()
-              .filter(change -> change.from() == leaving)
-              .count();
-      for (Region region : image.databases().logs()) {
-        boolean waits =
-            region.replicas().contains(leaving)
-                && !image.databases().changes().containsKey(region.id())
-                && !image.balance().splits().containsKey(region.id());
-        if (waits && region.replicas().containsAll(staying)) {
-          moves.add(new RegionCommand.RemoveReplica(region.id(), leaving, known));
-        } else if (waits && underWay < atOnce) {
-          Set<Integer> places = known.placesFor(region);
-          places.removeAll(image.nodes().removing());
-          places.removeAll(region.replicas());
-          places.removeIf(
-              node -> image.databases().stale().contains(new StaleReplica(region.uuid(), node)));
-          // If the replica fits nowhere, the move is rejected with that reason.
-          if (places.stream().anyMatch(node -> known.schemas().fits(image, region, node))) {
-            places.removeIf(node -> !known.schemas().fits(image, region, node));
-          }
-          Optional<Integer> to = placement.leastLoaded(places);
-          if (to.isPresent()) {
-            placement.expect(to.get());
-            moves.add(new RegionCommand.Migrate(region.id(), leaving, to.get(), known));
-            underWay++;
-          }
-        }
-      }
-    }
-    return moves;
+  /** Returns whether a log has a failed replica, and no leader to rebuild it from. */
+  public static boolean isBeyondRepair(List<ReplicaSeen> seen) {
+    return !failed(seen).isEmpty() && ReplicaSeen.leader(seen).isEmpty();
   }
 }

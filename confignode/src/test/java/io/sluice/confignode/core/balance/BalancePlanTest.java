@@ -13,7 +13,6 @@ import io.sluice.confignode.core.metadata.RegionChange;
 import io.sluice.confignode.core.region.SplitSteps;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -43,7 +42,7 @@ class BalancePlanTest {
     assertThat(cluster.image.balance().resizing()).isEmpty();
 
     cluster.addNodes(1);
-    assertThat(cluster.balance(true).obstacle()).isEmpty();
+    assertThat(cluster.balance(true).uneven()).isEmpty();
     assertThat(cluster.replicas()).containsExactly(9L, 9L, 9L, 9L);
     assertThat(cluster.leaders()).containsExactly(3L, 3L, 3L, 3L);
   }
@@ -76,7 +75,7 @@ class BalancePlanTest {
 
     cluster.down.add(2);
     cluster.decide(new BalanceCommand.SetReplicationFactor(cluster.databases(), 2));
-    assertThat(cluster.balance(true).obstacle()).contains("cannot be reached");
+    assertThat(cluster.balance(true).blocked().orElseThrow()).contains("cannot be reached");
   }
 
   @Test
@@ -89,7 +88,7 @@ class BalancePlanTest {
             region, new RegionCommand.Migrate(region, 1, 2, cluster.running())));
     cluster.complete();
 
-    assertThat(cluster.balance(true).obstacle()).contains("pinned");
+    assertThat(cluster.balance(true).uneven().orElseThrow()).contains("pinned");
     assertThat(cluster.replicas()).containsExactly(0L, 4L);
 
     cluster.decide(new BalanceCommand.Unpin(List.of(region)));
@@ -102,10 +101,14 @@ class BalancePlanTest {
     standaloneWith(2, GB);
     cluster.addNodes(1);
     cluster.decide(
-        cluster.plan(true).planned().get(0).command(cluster.running(), UUID::randomUUID));
+        cluster
+            .plan(true)
+            .planned()
+            .get(0)
+            .command(cluster.image, cluster.running(), UUID::randomUUID));
     cluster.complete();
     BalanceStep move = cluster.plan(true).planned().get(0);
-    cluster.decide(move.command(cluster.running(), UUID::randomUUID));
+    cluster.decide(move.command(cluster.image, cluster.running(), UUID::randomUUID));
     assertThat(cluster.plan(true).underWay()).containsExactly(move);
 
     cluster.decide(new BalanceCommand.CancelMigrations());
@@ -119,13 +122,13 @@ class BalancePlanTest {
   void aNodeGetsNoMoreThanItHasRoomFor() {
     standaloneWith(10, GB);
     cluster.addNodes(1);
-    cluster.limits.put(2, new ClusterLoad.Node(5 * GB / 2, 1_000, Long.MAX_VALUE, true));
+    cluster.roomBytes.put(2, 7 * GB / 2);
 
     BalancePlan plan = cluster.plan(true);
 
     assertThat(plan.planned().stream().mapToLong(BalanceStep::copiedBytes).sum())
         .isBetween(2 * GB, 5 * GB / 2);
-    assertThat(plan.obstacle()).contains("DataNode 2 has no room");
+    assertThat(plan.uneven().orElseThrow()).contains("DataNode 2 has no room");
   }
 
   @Test
@@ -143,7 +146,7 @@ class BalancePlanTest {
   @Test
   void aLogIsSplitForTheDisksOfItsNode() {
     standaloneWith(8, GB);
-    cluster.limits.put(1, new ClusterLoad.Node(100 * GB, 1_000, 3 * GB, true));
+    cluster.logBytesMax = 3 * GB;
 
     cluster.balance(true);
 
@@ -185,7 +188,7 @@ class BalancePlanTest {
     cluster.impaired.add(cluster.image.databases().logOf(cluster.regionOf("root.e0")).uuid());
 
     assertThat(cluster.plan(true).planned()).isEmpty();
-    assertThat(cluster.plan(true).obstacle()).contains("has failed");
+    assertThat(cluster.plan(true).uneven().orElseThrow()).contains("has failed");
   }
 
   @Test
@@ -225,12 +228,13 @@ class BalancePlanTest {
   void aDeadReplicaAndACancelledFactorAreShortages() {
     standaloneWith(1, GB);
     cluster.addNodes(1);
-    assertThat(BalancePlan.shortage(cluster.image, log -> Set.of(1))).isEmpty();
-    assertThat(BalancePlan.shortage(cluster.image, log -> Set.of(2)))
-        .contains("Replicas on DataNodes [1] are not running. See SHOW REGIONS.");
+    cluster.down.add(1);
+    assertThat(cluster.summary().message())
+        .isEqualTo("Replicas on DataNodes [1] are not running. See SHOW REGIONS.");
+    cluster.down.clear();
     cluster.decide(new BalanceCommand.SetReplicationFactor(cluster.databases(), 2));
     cluster.decide(new BalanceCommand.CancelMigrations());
-    assertThat(BalancePlan.shortage(cluster.image, log -> Set.of(1, 2)).orElseThrow())
+    assertThat(cluster.summary().message())
         .contains("ALTER DATABASE root.e0 WITH DATA_REPLICATION_FACTOR=2");
   }
 
@@ -238,6 +242,26 @@ class BalancePlanTest {
   void aBalancerThatIsOffBlamesNothingForAnUnevenCluster() {
     standaloneWith(4, GB);
     cluster.addNodes(1);
-    assertThat(cluster.plan(false).obstacle()).isEmpty();
+    assertThat(cluster.plan(false).uneven()).isEmpty();
+  }
+
+  @Test
+  void nodesGetDataInProportionToTheirDisks() {
+    standaloneWith(20, GB);
+    cluster.addNodes(1);
+    cluster.sizeBytes.put(2, 25 * GB);
+    cluster.balance(true);
+    assertThat(cluster.replicas()).containsExactly(16L, 4L);
+    assertThat(cluster.summary().status()).isEqualTo(BalanceSummary.Status.EVEN);
+  }
+
+  @Test
+  void unequalNodesThatAllHaveEverythingAreEven() {
+    standaloneWith(6, GB);
+    cluster.addNodes(2);
+    cluster.sizeBytes.put(2, 25 * GB);
+    cluster.decide(new BalanceCommand.SetReplicationFactor(cluster.databases(), 3));
+    cluster.balance(true);
+    assertThat(cluster.summary().status()).isEqualTo(BalanceSummary.Status.EVEN);
   }
 }

@@ -1,12 +1,12 @@
 package io.sluice.confignode.core.balance;
 
+import io.sluice.common.disk.DiskRoom;
 import io.sluice.common.feature.Feature;
 import io.sluice.confignode.core.command.BalanceCommand;
 import io.sluice.confignode.core.command.Command;
 import io.sluice.confignode.core.command.DatabaseCommand;
 import io.sluice.confignode.core.command.Images;
 import io.sluice.confignode.core.command.RegionCommand;
-import io.sluice.confignode.core.command.SchemaRoom;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.Database;
 import io.sluice.confignode.core.metadata.LogSplit;
@@ -25,6 +25,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -37,7 +38,9 @@ final class BalancedCluster {
   ClusterImage image =
       Images.cluster(1)
           .replay(List.of(new MetadataRecord.FeatureLevelSet(Feature.BALANCING.level())));
-  final Map<Integer, ClusterLoad.Node> limits = new HashMap<>();
+  final Map<Integer, Long> roomBytes = new HashMap<>();
+  final Map<Integer, Long> sizeBytes = new HashMap<>();
+  long logBytesMax = Long.MAX_VALUE;
   final Set<Integer> down = new HashSet<>();
   final Set<UUID> impaired = new HashSet<>();
   final List<BalanceStep> executed = new ArrayList<>();
@@ -69,7 +72,15 @@ final class BalancedCluster {
     ids.forEach(id -> bytes.put(id, regionBytes));
     decide(
         new DatabaseCommand.CreateDatabase(
-            name, false, factor, nodes, Map.of(), ids, uuids(nodes.size()), Database.NO_TTL));
+            name,
+            false,
+            factor,
+            nodes,
+            Map.of(),
+            ids,
+            uuids(nodes.size()),
+            Map.of(),
+            Database.NO_TTL));
     if (image.databases().unmade(name)) {
       image = Images.made(image);
     }
@@ -86,18 +97,32 @@ final class BalancedCluster {
             .toArray(Integer[]::new));
   }
 
-  BalancePlan plan(boolean evenOut) {
+  private ClusterLoad load() {
+    Set<UUID> logs =
+        image.databases().logs().stream().map(Region::uuid).collect(Collectors.toSet());
     SortedMap<Integer, ClusterLoad.Node> nodes = new TreeMap<>();
-    running()
-        .up()
-        .forEach(
-            node ->
-                nodes.put(
-                    node,
-                    limits.getOrDefault(
-                        node, new ClusterLoad.Node(Long.MAX_VALUE, 1_000, Long.MAX_VALUE, true))));
+    for (int node : running().up()) {
+      var disk =
+          new ClusterLoad.Disk(
+              new DiskRoom(0, roomBytes.getOrDefault(node, Long.MAX_VALUE / 2)), true, logs);
+      nodes.put(
+          node,
+          new ClusterLoad.Node(
+              List.of(disk), sizeBytes.getOrDefault(node, 100 * GB), 1_000, logBytesMax));
+    }
+    Map<UUID, ClusterLoad.Size> sizes = new HashMap<>();
+    bytes.forEach((region, size) -> sizes.put(region, new ClusterLoad.Size(size, 0)));
+    return new ClusterLoad(
+        nodes, running(), sizes, Images.conditions(image, nodes.keySet(), impaired));
+  }
+
+  BalancePlan plan(boolean evenOut) {
     return BalancePlan.of(
-        image, new ClusterLoad(nodes, bytes, impaired, SchemaRoom.UNLIMITED), evenOut);
+        image, load(), evenOut ? BalancePlan.Scope.ALL : BalancePlan.Scope.REQUESTED);
+  }
+
+  BalanceSummary summary() {
+    return BalanceSummary.of(image, load(), plan(true), true);
   }
 
   /** Executes plans until one is empty, and returns that one. */
@@ -108,9 +133,9 @@ final class BalancedCluster {
       if (plan.planned().isEmpty()) {
         return plan;
       }
-      for (BalanceStep step : plan.next(image)) {
+      for (BalanceStep step : plan.next()) {
         executed.add(step);
-        decide(step.command(running(), this::uuid));
+        decide(step.command(image, running(), this::uuid));
       }
       complete();
     }

@@ -143,7 +143,15 @@ class CommandTest {
     var plain = database("root.c", 1);
     var create =
         new DatabaseCommand.CreateDatabase(
-            "root.c", false, 1, plain.dataNodes(), Map.of(), plain.regionUuids(), List.of(), 7);
+            "root.c",
+            false,
+            1,
+            plain.dataNodes(),
+            Map.of(),
+            plain.regionUuids(),
+            List.of(),
+            Map.of(),
+            7);
     assertThat(create.decide(CLUSTER, NOW_MS)).hasSize(plain.decide(CLUSTER, NOW_MS).size() + 1);
     assertThat(after(CLUSTER, create).databases().databases().get("root.c").ttlMs()).isEqualTo(7);
   }

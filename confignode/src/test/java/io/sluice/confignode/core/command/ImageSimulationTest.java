@@ -24,7 +24,6 @@ import io.sluice.confignode.core.metadata.StaleReplica;
 import io.sluice.confignode.core.metadata.Template;
 import io.sluice.confignode.core.metadata.TemplatePath;
 import io.sluice.confignode.core.metadata.UsersImage;
-import io.sluice.confignode.core.region.RegionSteps;
 import io.sluice.confignode.format.Proposal;
 import io.sluice.confignode.format.SnapshotBytes;
 import java.io.IOException;
@@ -336,7 +335,7 @@ class ImageSimulationTest {
       case 1 -> new RegionCommand.RemoveReplica(region, one, nodes);
       case 2 -> new RegionCommand.Migrate(region, one, other, nodes);
       default -> {
-        List<RegionCommand> moves = RegionSteps.drains(image, nodes, 2);
+        List<RegionCommand> moves = Images.drains(image, nodes);
         yield moves.isEmpty() ? new RegionCommand.Extend(region, one, nodes) : moves.get(0);
       }
     };
@@ -398,6 +397,7 @@ class ImageSimulationTest {
         Map.of(),
         uuids,
         random.nextBoolean() ? List.of() : logs,
+        Map.of(),
         Database.NO_TTL);
   }
 }

@@ -6,6 +6,8 @@ import io.sluice.common.credential.Verifier;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.common.time.TimePrecision;
+import io.sluice.confignode.core.balance.BalancePlan;
+import io.sluice.confignode.core.balance.ClusterLoad;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
 import io.sluice.confignode.core.metadata.DataNodeMember;
@@ -13,10 +15,16 @@ import io.sluice.confignode.core.metadata.Database;
 import io.sluice.confignode.core.metadata.PipeProcedure;
 import io.sluice.confignode.core.metadata.Region;
 import io.sluice.confignode.core.metadata.User;
+import io.sluice.confignode.core.region.ReplicaSeen;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 
@@ -109,6 +117,7 @@ public final class Images {
         Map.of(),
         regions(name, nodes),
         regions("log of " + name, nodes),
+        Map.of(),
         Database.NO_TTL);
   }
 
@@ -150,5 +159,41 @@ public final class Images {
     byte[] bytes = new byte[length];
     Arrays.fill(bytes, (byte) value);
     return SecretBytes.of(bytes);
+  }
+
+  /** Returns the condition of each log if its replicas on these nodes are healthy. */
+  public static Map<UUID, ClusterLoad.Log> conditions(
+      ClusterImage image, Set<Integer> up, Set<UUID> damaged) {
+    Map<UUID, ClusterLoad.Log> logs = new HashMap<>();
+    for (Region log : image.databases().logs()) {
+      List<Integer> serving = log.replicas().stream().filter(up::contains).toList();
+      List<ReplicaSeen> seen =
+          serving.stream()
+              .map(
+                  node ->
+                      new ReplicaSeen(
+                          node,
+                          log.majority(up) && node.equals(serving.get(0)),
+                          1,
+                          true,
+                          new TreeMap<>(),
+                          0))
+              .toList();
+      logs.put(
+          log.uuid(),
+          new ClusterLoad.Log(
+              Set.copyOf(serving), damaged.contains(log.uuid()), seen, Optional.empty()));
+    }
+    return logs;
+  }
+
+  /** Returns the next steps that empty the nodes which are being removed. */
+  public static List<RegionCommand> drains(ClusterImage image, RegionCommand.Nodes known) {
+    SortedMap<Integer, ClusterLoad.Node> nodes = new TreeMap<>();
+    known.up().forEach(node -> nodes.put(node, ClusterLoad.Node.UNMEASURED));
+    var load = new ClusterLoad(nodes, known, Map.of(), conditions(image, known.up(), Set.of()));
+    return BalancePlan.of(image, load, BalancePlan.Scope.REQUESTED).next().stream()
+        .map(step -> (RegionCommand) step.command(image, known, UUID::randomUUID).step())
+        .toList();
   }
 }

@@ -20,7 +20,6 @@ import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.DeliveredDrops;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.core.metadata.Region;
-import io.sluice.confignode.core.region.RegionSteps;
 import io.sluice.confignode.thrift.CatalogConverter;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -112,7 +111,7 @@ class PendingDropCommandTest {
     RegionCommand.Nodes all = running(1, 2, 3);
     image = after(image, new RemovalCommand.RemoveDataNode(1, all));
     assertThat(RemovalCommand.ready(image, 1)).isFalse();
-    List<RegionCommand> moves = RegionSteps.drains(image, all, 2);
+    List<RegionCommand> moves = Images.drains(image, all);
     assertThat(moves).hasSize(1);
     image = after(image, moves.get(0));
     int newcomer = image.databases().changes().get(0).newcomer();

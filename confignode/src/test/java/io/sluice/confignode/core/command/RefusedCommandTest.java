@@ -68,7 +68,7 @@ class RefusedCommandTest {
             303,
             "DataNode 1 is already registered with these addresses (client 127.0.0.1:6667,"
                 + " internal 127.0.0.1:10730). Start that node with its own data directory, or"
-                + " choose other ports."),
+                + " choose other ports. If its directory is lost, run REMOVE DATANODE 1 first."),
         refused(
             WITH_DATABASE,
             database("root.a.b", 1),

@@ -14,7 +14,6 @@ import io.sluice.confignode.core.metadata.ConfigNodeMember;
 import io.sluice.confignode.core.metadata.Region;
 import io.sluice.confignode.core.metadata.RegionChange;
 import io.sluice.confignode.core.metadata.StaleReplica;
-import io.sluice.confignode.core.region.RegionSteps;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -120,7 +119,7 @@ class RegionCommandTest {
         new SchemaRoom(
             Map.of(4, 150L),
             Map.of(region(ONE_EACH, 0).uuid(), 100L, region(ONE_EACH, 1).uuid(), 100L));
-    RegionCommand.Nodes nodes = new RegionCommand.Nodes(all, all, all, room);
+    RegionCommand.Nodes nodes = new RegionCommand.Nodes(all, all, all, room, Set.of());
 
     ClusterImage firstUnderWay = after(ONE_EACH, new RegionCommand.Migrate(0, 1, 4, nodes));
 
@@ -217,7 +216,7 @@ class RegionCommandTest {
     assertThat(image.nodes().removing()).containsExactly(1);
     assertThat(new RemovalCommand.DataNodeLeft(1).decide(image, 0)).isEmpty();
     while (image.databases().liveRegions().stream().anyMatch(r -> r.replicas().contains(1))) {
-      List<RegionCommand> moves = RegionSteps.drains(image, all, 2);
+      List<RegionCommand> moves = Images.drains(image, all);
       assertThat(moves)
           .hasSizeLessThanOrEqualTo(2)
           .allMatch(move -> move instanceof RegionCommand.Migrate to && to.to() == 4);
@@ -238,7 +237,7 @@ class RegionCommandTest {
         new NodeCommand.RegisterDataNode(
             "edge", java.util.Optional.of(Images.CLUSTER), Images.dataNode(1, 0)),
         "DataNode 1 was removed from this cluster. To add it as a new node, start it"
-            + " with an empty directory.");
+            + " with an empty directory. Empty only the directories of the DataNode, because another node may share its home.");
   }
 
   @Test
@@ -252,7 +251,7 @@ class RegionCommandTest {
       RegionChange change = image.databases().changes().get(extended.id());
       image = after(image, new RegionCommand.Advance(change));
     }
-    assertThat(RegionSteps.drains(image, all, 2))
+    assertThat(Images.drains(image, all))
         .contains(new RegionCommand.RemoveReplica(extended.id(), 1, all));
   }
 
@@ -302,7 +301,7 @@ class RegionCommandTest {
         ONE_EACH,
         new RemovalCommand.RemoveDataNode(1, running(2, 3, 4)),
         "DataNode 1 cannot be removed: regions [0] have no quorum of reachable"
-            + " replicas, so their data could be lost. Start the unreachable DataNodes first.");
+            + " replicas, so their data could be lost. Start the unreachable DataNodes first. If they are lost, see docs/operate/recovery.md.");
     refused(
         THREE_EACH,
         new RemovalCommand.RemoveDataNode(1, running(1, 2, 3)),

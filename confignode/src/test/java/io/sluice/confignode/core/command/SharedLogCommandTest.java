@@ -15,7 +15,6 @@ import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.core.metadata.Region;
 import io.sluice.confignode.core.metadata.RegionChange;
 import io.sluice.confignode.core.metadata.StaleReplica;
-import io.sluice.confignode.core.region.RegionSteps;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -116,7 +115,7 @@ class SharedLogCommandTest {
               image,
               change.isPresent()
                   ? new RegionCommand.Advance(change.get())
-                  : RegionSteps.drains(image, nodes, 1).get(0));
+                  : Images.drains(image, nodes).get(0));
     }
   }
 
@@ -180,6 +179,7 @@ class SharedLogCommandTest {
         max,
         any.regionUuids(),
         any.logUuids(),
+        Map.of(),
         Database.NO_TTL);
   }
 
@@ -219,7 +219,7 @@ class SharedLogCommandTest {
             "DataNode 4 runs version 0.1.0, which cannot hold the shared log of region 3."
                 + " Upgrade the node first.");
     ClusterImage leaving = after(image, new RemovalCommand.RemoveDataNode(from, known));
-    assertThat(RegionSteps.drains(leaving, known, 9))
+    assertThat(Images.drains(leaving, known))
         .singleElement()
         .satisfies(move -> assertThat(((RegionCommand.Migrate) move).to()).isNotIn(from, 4));
   }

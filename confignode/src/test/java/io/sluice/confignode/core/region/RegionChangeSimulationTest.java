@@ -184,14 +184,14 @@ class RegionChangeSimulationTest {
 
     private void work(boolean losing) {
       elect();
-      RegionSteps.drains(image, nodes(), 2).forEach(this::decide);
+      Images.drains(image, nodes()).forEach(this::decide);
       for (Region region : image.databases().liveRegions()) {
         RegionChange change = image.databases().changes().get(region.id());
         List<ReplicaSeen> seen = seen(region);
         Action action =
             change == null
                 ? RegionSteps.atRest(image.nodes(), region, seen, nodes().running())
-                : RegionSteps.next(region, change, seen);
+                : RegionSteps.next(region, change, seen, Set.of());
         boolean done = carryOut(groups.get(region.uuid()), action);
         boolean heard = !losing || random.nextBoolean();
         boolean step = !(action instanceof Action.TransferLeader || action instanceof Action.First);

@@ -74,15 +74,19 @@ class RegionStepsTest {
             RegionSteps.next(
                 REGION,
                 change,
-                List.of(leader, seen(SECOND, false, false, 900), seen(THIRD, false, true, 10))))
+                List.of(leader, seen(SECOND, false, false, 900), seen(THIRD, false, true, 10)),
+                Set.of()))
         .isEqualTo(new Action.TransferLeader(FIRST, THIRD));
     assertThat(
             RegionSteps.next(
                 REGION,
                 change,
-                List.of(leader, seen(SECOND, false, true, 11), seen(THIRD, false, true, 10))))
+                List.of(leader, seen(SECOND, false, true, 11), seen(THIRD, false, true, 10)),
+                Set.of()))
         .isEqualTo(new Action.TransferLeader(FIRST, SECOND));
-    assertThat(RegionSteps.next(REGION, change, List.of(leader, seen(SECOND, false, false, 900))))
+    assertThat(
+            RegionSteps.next(
+                REGION, change, List.of(leader, seen(SECOND, false, false, 900)), Set.of()))
         .isEqualTo(new Action.Wait("no other replica can lead"));
   }
 
@@ -165,7 +169,7 @@ class RegionStepsTest {
             image,
             new RemovalCommand.RemoveDataNode(4, all),
             new RemovalCommand.RemoveDataNode(1, all));
-    assertThat(RegionSteps.drains(image, all, 2))
+    assertThat(Images.drains(image, all))
         .hasSize(2)
         .allMatch(move -> move instanceof RegionCommand.Migrate to && to.to() == 5);
   }

@@ -37,6 +37,7 @@ public final class ClusterMembership {
   private final ConfigNodeClient configNode;
   private final MembershipFile file;
   private final MetadataVersionsFile versions;
+  private volatile boolean removed;
 
   /**
    * @param dataFolder holds the membership file
@@ -90,6 +91,7 @@ public final class ClusterMembership {
     RegisterDataNodeResp answer =
         register(request(known).setStoredPipeTableVersion(storedPipeTableVersion));
     if (answer.getStatus().getCode() != StatusCode.SUCCESS) {
+      removed = answer.isRemoved();
       throw new StatusException(answer.getStatus().getCode(), answer.getStatus().getMessage());
     }
     // A ConfigNode before version 0.4.0 does not check this.
@@ -134,12 +136,23 @@ public final class ClusterMembership {
     }
     Status status = answer.getStatus();
     if (status.getCode() == StatusCode.ILLEGAL_PARAMETER) {
+      removed = answer.isRemoved();
       return status.getMessage();
     }
     if (status.getCode() != StatusCode.SUCCESS) {
       throw new StatusException(status.getCode(), status.getMessage());
     }
     return null;
+  }
+
+  /** Returns whether the latest refusal was because the cluster has removed this node. */
+  public boolean isRemoved() {
+    return removed;
+  }
+
+  /** Returns the cluster that this node has joined in an earlier run. */
+  public Optional<UUID> knownCluster() throws IOException {
+    return file.read().map(MembershipFile.Membership::clusterId);
   }
 
   private RegisterDataNodeReq request(Optional<MembershipFile.Membership> known)

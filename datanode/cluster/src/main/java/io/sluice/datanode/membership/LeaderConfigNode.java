@@ -11,14 +11,19 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.thread.Backoff;
 import io.sluice.common.time.MonotonicClock;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.WeakHashMap;
 import java.util.stream.Stream;
 import org.apache.thrift.TApplicationException;
 import org.apache.thrift.TException;
+import org.apache.thrift.transport.TTransportException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,6 +58,11 @@ public final class LeaderConfigNode implements ConfigNodeClient {
   private final SeenConfigNodes seen;
   private volatile List<Endpoint> known;
   private volatile Endpoint leader;
+  private volatile UUID clusterId;
+
+  /** The connections whose ConfigNode has identified itself. */
+  private final Set<ConfigNodeService.Client> identified =
+      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
   /** The node that failed last; tried after the others. */
   private volatile Endpoint failing;
@@ -114,6 +124,34 @@ public final class LeaderConfigNode implements ConfigNodeClient {
         endpoints.stream().map(node -> new HostPort(node.getHost(), node.getPort())).toList());
   }
 
+  /**
+   * Ignores the ConfigNodes of other clusters from now on, such as one that was started with an
+   * empty directory.
+   */
+  public void restrictTo(UUID cluster) {
+    clusterId = cluster;
+  }
+
+  private ConfigNodeService.Iface checked(ConfigNodeService.Client client) throws TException {
+    if (clusterId != null && !identified.contains(client)) {
+      String its;
+      try {
+        its = client.identify().getClusterId();
+      } catch (TTransportException e) {
+        throw new TTransportException(TTransportException.NOT_OPEN, RemoteFailure.text(e), e);
+      }
+      // A ConfigNode has no cluster until it has replayed its log.
+      if (its.isEmpty()) {
+        throw new NotLeaderException(null);
+      } else if (!its.equals(clusterId.toString())) {
+        throw new TTransportException(
+            TTransportException.NOT_OPEN, "belongs to another cluster, " + its);
+      }
+      identified.add(client);
+    }
+    return RedirectedCall.over(client);
+  }
+
   private static List<Endpoint> joined(List<Endpoint> first, List<Endpoint> then) {
     return Stream.concat(first.stream(), then.stream()).distinct().toList();
   }
@@ -122,23 +160,20 @@ public final class LeaderConfigNode implements ConfigNodeClient {
   public <T> T call(Call<T> call) throws StatusException {
     return ask(
         node ->
-            writing.callFresh(
-                node, successors.patience(node), client -> call.run(RedirectedCall.over(client))),
+            writing.callFresh(node, successors.patience(node), client -> call.run(checked(client))),
         Kind.CHANGE);
   }
 
   @Override
   public <T> T read(Call<T> call) throws StatusException {
     return ask(
-        node -> reading.callIdempotent(node, client -> call.run(RedirectedCall.over(client))),
-        Kind.READ);
+        node -> reading.callIdempotent(node, client -> call.run(checked(client))), Kind.READ);
   }
 
   @Override
   public <T> T probe(Call<T> call) throws StatusException {
     return ask(
-        node -> probing.callIdempotent(node, client -> call.run(RedirectedCall.over(client))),
-        Kind.PROBE);
+        node -> probing.callIdempotent(node, client -> call.run(checked(client))), Kind.PROBE);
   }
 
   @Override

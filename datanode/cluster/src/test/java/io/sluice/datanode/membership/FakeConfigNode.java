@@ -258,6 +258,11 @@ public class FakeConfigNode implements ConfigNodeService.Iface {
   }
 
   @Override
+  public Status callBack(String clusterId, int nodeId) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
   public IdentityResp identify() {
     throw new UnsupportedOperationException();
   }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** One of a node's data directories, which holds whole logs with their regions. Thread-safe. */
 final class DataDisk {
@@ -16,6 +17,7 @@ final class DataDisk {
   private FolderLock lock;
   private FileStore store;
   private volatile boolean full;
+  private volatile boolean broken;
 
   DataDisk(Path root, int reserveBytes) {
     this.root = root;
@@ -53,35 +55,72 @@ final class DataDisk {
     return root.resolve("moving");
   }
 
-  /** Returns the size and the free space; a disk that does not answer has none. */
-  synchronized DiskPlan.Space space() {
+  /**
+   * Returns whether the directory is still the one that was opened. Only {@link #open} creates the
+   * file that shows it.
+   */
+  boolean isMounted() {
+    return !Files.notExists(root.resolve(FolderLock.FILE));
+  }
+
+  /** Keeps files off the file system below an empty mount point. */
+  void requireMounted() throws IOException {
+    if (!isMounted()) {
+      throw new IOException(root + " has disappeared. Mount its disk.");
+    }
+  }
+
+  /** Returns the file system, unless it is missing. */
+  synchronized Optional<FileStore> store() {
     try {
+      requireMounted();
       if (store == null) {
         store = Files.getFileStore(root);
       }
-      return new DiskPlan.Space(store.getTotalSpace(), store.getUsableSpace());
+      return Optional.of(store);
+    } catch (IOException unreadable) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the size and the free space; a disk that does not answer has none. */
+  DiskPlan.Space space() {
+    Optional<FileStore> mounted = store();
+    try {
+      return mounted.isEmpty()
+          ? DiskPlan.Space.NONE
+          : new DiskPlan.Space(mounted.get().getTotalSpace(), mounted.get().getUsableSpace(), 0);
     } catch (IOException unreadable) {
       return DiskPlan.Space.NONE;
     }
   }
 
+  /** Throws the reason why the disk cannot store a file now. Blocks. */
+  void probe() throws IOException {
+    requireMounted();
+    reserve.probe();
+  }
+
   /** Returns whether the disk can store a file now. Blocks. */
   boolean works() {
     try {
-      reserve.probe();
+      probe();
       return true;
     } catch (IOException failed) {
       return false;
     }
   }
 
-  /** Returns whether the disk fails for another reason than a lack of space. Blocks. */
-  boolean isBroken() {
-    if (works()) {
-      return false;
-    }
+  /** Finds out whether the disk fails for another reason than a lack of space. Blocks. */
+  void examine() {
+    boolean works = works();
     DiskPlan.Space space = space();
-    return space.totalBytes() == 0 || space.freeBytes() >= reserveBytes;
+    broken = !works && (space.totalBytes() == 0 || space.freeBytes() >= reserveBytes);
+  }
+
+  /** Returns whether the disk is mounted and has passed its latest examination. */
+  boolean isUsable() {
+    return !broken && isMounted();
   }
 
   boolean isFull() {

@@ -2,15 +2,20 @@ package io.sluice.datanode.replication;
 
 import io.sluice.common.file.FileTrouble;
 import io.sluice.datanode.replication.core.DiskPlan;
+import io.sluice.storage.region.NodeLoad;
 import io.sluice.storage.region.RegionRefusedException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,18 +24,22 @@ final class DataDisks {
   private static final Logger LOG = LoggerFactory.getLogger(DataDisks.class);
 
   private final List<DataDisk> disks = new CopyOnWriteArrayList<>();
+  private final List<Path> roots;
   private final boolean several;
   private final Map<UUID, DataDisk> places = new ConcurrentHashMap<>();
   private volatile double freeFractionMin;
+  private volatile long promisedBytes;
+  private volatile List<DataDisk> usable = List.of();
 
   DataDisks(List<Path> roots, int reserveBytes) {
     roots.forEach(root -> disks.add(new DataDisk(root, reserveBytes)));
+    this.roots = roots;
     this.several = roots.size() > 1;
   }
 
   /** Opens the directories. Those that fail are left out until a restart, unless all of them do. */
   void open() throws IOException {
-    var used = new UsedDirectories(disks.stream().map(DataDisk::root).toList());
+    var used = new UsedDirectories(roots);
     for (DataDisk disk : List.copyOf(disks)) {
       try {
         used.requirePresent(disk.root());
@@ -47,10 +56,23 @@ final class DataDisks {
       }
     }
     used.record(disks.stream().map(DataDisk::root).toList());
+    usable = List.copyOf(disks);
   }
 
   List<DataDisk> all() {
     return Collections.unmodifiableList(disks);
+  }
+
+  /** Returns the disks that were usable when they were last measured. */
+  List<DataDisk> usable() {
+    return usable;
+  }
+
+  /** Returns the configured directories that are not among them. */
+  List<Path> missing() {
+    return roots.stream()
+        .filter(root -> usable.stream().noneMatch(disk -> disk.root().equals(root)))
+        .toList();
   }
 
   /** Returns whether more than one directory is configured. */
@@ -71,12 +93,22 @@ final class DataDisks {
     places.remove(log);
   }
 
-  /** Returns the disk for a new log. Blocks. */
+  /** Returns the disk for a log that starts empty. Blocks. */
   DataDisk forNewLog() {
-    List<DataDisk> working = several ? disks.stream().filter(DataDisk::works).toList() : List.of();
-    return DiskPlan.forNewLog(
-            working, DataDisk::space, disk -> Collections.frequency(places.values(), disk))
-        .orElse(disks.get(0));
+    return DiskPlan.forNewLog(working(), this::logCount).orElse(disks.get(0));
+  }
+
+  /** Returns the disk for the copy of another replica. Blocks. */
+  DataDisk forCopy() {
+    return DiskPlan.forCopy(working(), this::logCount).orElse(disks.get(0));
+  }
+
+  private Map<DataDisk, DiskPlan.Space> working() {
+    return spaces(disks.stream().filter(disk -> several && disk.works()).toList());
+  }
+
+  private int logCount(DataDisk disk) {
+    return Collections.frequency(places.values(), disk);
   }
 
   /** Returns whether a disk has failed while another one works. Blocks. */
@@ -92,6 +124,7 @@ final class DataDisks {
   /** Removes files from a disk. If it has failed and another one works, they may stay. Blocks. */
   void clean(DataDisk disk, Cleanup cleanup) throws IOException {
     try {
+      disk.requireMounted();
       cleanup.run();
     } catch (IOException e) {
       if (!hasReplacement(disk)) {
@@ -105,22 +138,63 @@ final class DataDisks {
     freeFractionMin = fraction;
   }
 
-  /** Returns how many bytes a disk takes before it counts as full. */
-  long roomBytes(DataDisk disk) {
-    DiskPlan.Space space = disk.space();
-    return space.freeBytes() - (long) (freeFractionMin * space.totalBytes());
+  /** Returns the space of a disk, with the part that must stay free. */
+  DiskPlan.Space space(DataDisk disk) {
+    DiskPlan.Space all = disk.space();
+    return new DiskPlan.Space(
+        all.totalBytes(),
+        all.freeBytes(),
+        (long) (freeFractionMin * all.totalBytes()) + promisedBytes);
+  }
+
+  Map<DataDisk, DiskPlan.Space> spaces(List<DataDisk> some) {
+    Map<DataDisk, DiskPlan.Space> spaces = new LinkedHashMap<>();
+    some.forEach(disk -> spaces.put(disk, space(disk)));
+    return spaces;
+  }
+
+  /** Describes the usable disks with those of the logs that each holds. */
+  List<NodeLoad.Disk> loads(Set<UUID> logs) {
+    List<NodeLoad.Disk> loads = new ArrayList<>();
+    spaces(usable)
+        .forEach(
+            (disk, space) ->
+                loads.add(
+                    new NodeLoad.Disk(
+                        space.roomBytes(),
+                        space.freeBytes() - promisedBytes,
+                        logs.stream()
+                            .filter(log -> of(log).equals(disk))
+                            .collect(Collectors.toSet()))));
+    return loads;
+  }
+
+  /** Returns the size of the usable disks. A file system with several directories counts once. */
+  long sizeBytes() {
+    return usable.stream()
+        .collect(Collectors.toMap(DataDisk::store, disk -> disk.space().totalBytes(), Math::max))
+        .values()
+        .stream()
+        .mapToLong(Long::longValue)
+        .sum();
+  }
+
+  long logBytesMax() {
+    return DiskPlan.logBytesMax(usable.stream().map(DataDisk::space).toList());
   }
 
   /**
    * Adjusts the reserves, and finds the disks that are full. With a single one, the node as a whole
    * rejects writes instead.
    *
-   * @param promisedBytes of rows in memory
+   * @param memoryBytes what the rows in memory will need
    */
-  void measure(long promisedBytes) {
-    for (DataDisk disk : disks) {
+  void measure(long memoryBytes) {
+    promisedBytes = memoryBytes;
+    usable = disks.stream().filter(DataDisk::isUsable).toList();
+    for (DataDisk disk : usable) {
       disk.reserve().adjust();
-      boolean full = several && roomBytes(disk) < promisedBytes;
+      boolean full = several && space(disk).roomBytes() < 0;
       if (full != disk.isFull()) {
         LOG.warn(
             "The disk of {} {}",

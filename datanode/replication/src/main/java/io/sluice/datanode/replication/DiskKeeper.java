@@ -9,7 +9,6 @@ import io.sluice.datanode.replication.replica.HostRuntime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks after a node that has several disks: it reports the logs on a failed one, and executes the
- * {@link DiskPlan}.
+ * Looks after the disks of a node: it reports the logs on a failed one, and executes the {@link
+ * DiskPlan}.
  */
 final class DiskKeeper {
   private static final Logger LOG = LoggerFactory.getLogger(DiskKeeper.class);
@@ -75,6 +74,20 @@ final class DiskKeeper {
     }
   }
 
+  /**
+   * Raft would keep appending to its open files, and new ones would be created below the mount
+   * point.
+   */
+  void closeUnmounted() {
+    for (ReplicatedLog log : replicas.running()) {
+      try {
+        disks.of(log.id()).requireMounted();
+      } catch (IOException e) {
+        log.failed("its disk does not work", e);
+      }
+    }
+  }
+
   private interface Task {
     void run() throws IOException, InterruptedException;
   }
@@ -102,18 +115,23 @@ final class DiskKeeper {
 
   @SuppressWarnings("FutureReturnValueIgnored") // Its last stage handles a failure.
   private void check() {
-    Map<DataDisk, DiskPlan.Space> working = new LinkedHashMap<>();
-    disks.all().stream()
-        .filter(disk -> !disk.isBroken())
-        .forEach(disk -> working.put(disk, disk.space()));
+    disks.all().forEach(DataDisk::examine);
+    Map<DataDisk, DiskPlan.Space> working =
+        disks.spaces(disks.all().stream().filter(DataDisk::isUsable).toList());
     List<DiskPlan.Log<DataDisk>> logs = new ArrayList<>();
     for (ReplicatedLog log : replicas.running()) {
       DataDisk disk = disks.of(log.id());
       if (!working.containsKey(disk) && !working.isEmpty()) {
         // Raft does not notice while it appends to a file that is open.
         log.failed("its disk does not work", new IOException("cannot write to " + disk));
-      } else if (log.copyProgress().isEmpty() && log.impairedRegions().isEmpty()) {
-        logs.add(new DiskPlan.Log<>(log.id(), disk, log.fileBytes()));
+      } else {
+        logs.add(
+            new DiskPlan.Log<>(
+                log.id(),
+                disk,
+                log.fileBytes(),
+                log.bytes(),
+                log.copyProgress().isEmpty() && log.impairedRegions().isEmpty()));
       }
     }
     boolean due = pauseMs == 0 || runtime.clock().nowMs() - endedAtMs >= pauseMs;
@@ -154,7 +172,8 @@ final class DiskKeeper {
       Set<DataDisk> working, List<DiskPlan.Log<DataDisk>> logs) {
     for (DataDisk to : working) {
       for (DiskPlan.Log<DataDisk> log : logs) {
-        if (!log.disk().equals(to)
+        if (log.movable()
+            && !log.disk().equals(to)
             && !to.isFull()
             && Files.exists(to.moving().resolve(log.id().toString()))) {
           return Optional.of(new DiskPlan.Move<>(log.id(), to));

@@ -11,6 +11,8 @@ import org.slf4j.LoggerFactory;
 
 /** Keeps a second process away from a folder. The lock goes with the process, however it ends. */
 final class FolderLock implements AutoCloseable {
+  static final String FILE = "regions.lock";
+
   private static final Logger LOG = LoggerFactory.getLogger(FolderLock.class);
 
   private final FileChannel channel;
@@ -24,8 +26,7 @@ final class FolderLock implements AutoCloseable {
    */
   static FolderLock take(Path folder) throws IOException {
     FileChannel channel =
-        FileChannel.open(
-            folder.resolve("regions.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        FileChannel.open(folder.resolve(FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     boolean taken = false;
     try {
       taken = channel.tryLock() != null;

@@ -1,6 +1,5 @@
 package io.sluice.datanode.replication;
 
-import io.sluice.datanode.replication.core.DiskPlan;
 import io.sluice.datanode.replication.group.Damage;
 import io.sluice.datanode.replication.group.LeftRegions;
 import io.sluice.datanode.replication.group.LogRemedy;
@@ -9,6 +8,7 @@ import io.sluice.datanode.replication.replica.HostRuntime;
 import io.sluice.datanode.replication.replica.RegionReplica;
 import io.sluice.storage.region.NodeLoad;
 import io.sluice.storage.region.OtherClusterException;
+import io.sluice.storage.region.RegionFigures;
 import io.sluice.storage.region.RegionMember;
 import io.sluice.storage.region.RegionRefusedException;
 import java.io.IOException;
@@ -145,9 +145,8 @@ final class HostedReplicas {
   }
 
   NodeLoad load() {
-    Map<UUID, Long> regionBytes = new HashMap<>();
-    regions()
-        .forEach(region -> regionBytes.merge(region.id(), region.figures().fileBytes(), Math::max));
+    Map<UUID, RegionFigures> figures = new HashMap<>();
+    regions().forEach(region -> figures.put(region.id(), region.figures()));
     Map<UUID, Long> logBytes = new HashMap<>();
     Set<UUID> impaired = new HashSet<>();
     for (ReplicatedLog log : running()) {
@@ -156,18 +155,13 @@ final class HostedReplicas {
         impaired.add(log.id());
       }
     }
-    List<DiskPlan.Space> spaces = disks.all().stream().map(DataDisk::space).toList();
     return new NodeLoad(
-        regionBytes,
+        figures,
         logBytes,
         impaired,
-        disks.all().stream().mapToLong(disks::roomBytes).max().orElse(0),
-        spaces.stream()
-            .filter(space -> space.totalBytes() > 0)
-            .mapToLong(DiskPlan.Space::freeBytes)
-            .min()
-            .orElse(0),
-        DiskPlan.logBytesMax(spaces));
+        disks.loads(logBytes.keySet()),
+        disks.sizeBytes(),
+        disks.logBytesMax());
   }
 
   /** On the chores thread. */
@@ -298,7 +292,7 @@ final class HostedReplicas {
   private void probe(UUID id, Slot slot) throws IOException {
     DataDisk disk = disks.of(id);
     try {
-      disk.reserve().probe();
+      disk.probe();
     } catch (IOException e) {
       if (disks.hasReplacement(disk) && ++slot.failures >= ATTEMPTS_BEFORE_FAILED) {
         failed.add(id, "the disk of " + disk + " does not work: " + Damage.describe(e));
@@ -332,7 +326,7 @@ final class HostedReplicas {
     slot.complete = false;
     slot.prepared = true;
     slots.put(id, slot);
-    ReplicaFolders folders = begin(id, disks.forNewLog());
+    ReplicaFolders folders = begin(id, members.isEmpty() ? disks.forCopy() : disks.forNewLog());
     ReplicatedLog log = opener.create(id, database, members);
     slot.log = log;
     if (members.size() == 1 && !(runtime.await(log.firstLead(), LEAD_WAIT_MS) && log.leads())) {
@@ -346,6 +340,7 @@ final class HostedReplicas {
   /** Returns the place of a new log, without the remains of an earlier attempt. */
   private ReplicaFolders begin(UUID id, DataDisk disk) throws IOException {
     disks.place(id, disk);
+    disk.requireMounted();
     if (Files.exists(disk.folders().folder(id))) {
       disk.folders().remove(id);
     }

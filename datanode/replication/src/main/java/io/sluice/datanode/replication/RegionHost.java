@@ -49,6 +49,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -331,11 +332,12 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
    */
   public void expect(UUID id) {
     if (!replicas.has(id)) {
+      List<Path> roots = disks.missing().isEmpty() ? options.folders() : disks.missing();
       failed.add(
           id,
           "it has no folder in "
-              + disks.all().stream()
-                  .map(disk -> disk.folders().regions().toString())
+              + roots.stream()
+                  .map(root -> ReplicaFolders.in(root).regions().toString())
                   .collect(Collectors.joining(" or "))
               + " any more. Check that dn_data_dirs is correct and mounted, or restore it. See"
               + " docs/operate/recovery.md.");
@@ -358,6 +360,7 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
   private void checkDisk() {
     try {
       disks.measure(promisedDiskBytes());
+      diskKeeper.closeUnmounted();
       lost.check();
       for (UUID id : failed.catchingUp()) {
         if (replicas.running(id).filter(ReplicatedLog::caughtUp).isPresent()) {
@@ -371,7 +374,7 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
 
   @Override
   public int replicasMax() {
-    return room.replicasMax(machine.raft().largeBuffers());
+    return disks.usable().isEmpty() ? 0 : room.replicasMax(machine.raft().largeBuffers());
   }
 
   /** The port the Raft server listens on, also when 0 was asked for. */
@@ -454,6 +457,29 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
   @Override
   public int diskCount() {
     return disks.all().size();
+  }
+
+  /** Returns the data directories that are missing or do not work. */
+  public List<Path> failedDisks() {
+    return disks.missing();
+  }
+
+  /** Returns those of several data directories whose regions are read-only for lack of space. */
+  public List<Path> fullDisks() {
+    return disks.usable().stream().filter(DataDisk::isFull).map(DataDisk::root).toList();
+  }
+
+  /** Returns why the other replicas cannot count on this node yet, or no longer. */
+  public Optional<String> unreadiness() {
+    return supervisor.unreadiness();
+  }
+
+  /**
+   * Gives away the leadership of all logs that can continue without this node. Blocks for a few
+   * seconds at most.
+   */
+  public void handOverAll(Executor executor) throws InterruptedException {
+    supervisor.handOverAll(executor);
   }
 
   @Override

@@ -99,7 +99,12 @@ record ReplicaOpener(
     DataDisk disk = disks.of(id);
     var place =
         new ReplicatedLog.Place(
-            id, options.nodeId(), disk.folders().folder(id), disk.folders().log(id), disk::isFull);
+            id,
+            options.nodeId(),
+            disk.folders().folder(id),
+            disk.folders().log(id),
+            disk::isFull,
+            () -> disks.space(disk).keptBytes());
     ReplicatedLog replica =
         new ReplicatedLog(
             place, raft.group(id, place.raftFolder()), stores, options.region(), shared);

@@ -1,5 +1,6 @@
 package io.sluice.datanode.replication;
 
+import io.sluice.common.raft.InboundWatch;
 import io.sluice.common.raft.core.LogSupervisor;
 import io.sluice.common.raft.core.RaftStatus;
 import io.sluice.datanode.replication.group.ReplicatedLog;
@@ -8,15 +9,20 @@ import io.sluice.datanode.replication.replica.HostRuntime;
 import io.sluice.storage.region.replica.LocalRegions;
 import io.sluice.storage.region.replica.PeerReplicas;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,12 +36,18 @@ final class ReplicaSupervisor {
 
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaSupervisor.class);
 
+  private static final long HAND_OVER_ALL_MS_MAX = 5_000;
+  private static final String CUT_OFF = "the other DataNodes cannot connect to its node";
+
   private final HostedReplicas replicas;
   private final ReplicaLifecycle lifecycle;
   private final PeerReplicas peers;
   private final HostRuntime runtime;
   private final BooleanSupplier diskFull;
   private final Map<UUID, Supervised> logs = new ConcurrentHashMap<>();
+  private final InboundWatch inbound;
+  private final FirstCatchUp catchUp = new FirstCatchUp();
+  private volatile boolean stopping;
 
   private static final class Supervised {
     final LogSupervisor core = new LogSupervisor(RaftGroup.ELECTION_TIMEOUT_MS);
@@ -58,11 +70,12 @@ final class ReplicaSupervisor {
     this.peers = peers;
     this.runtime = runtime;
     this.diskFull = diskFull;
+    this.inbound = new InboundWatch(peers::callBack);
   }
 
   /** See {@link LocalRegions#unservedRegions}. */
   int unservedRegions(UUID log) {
-    if (replicas.running(log).isEmpty()) {
+    if (stopping || replicas.running(log).isEmpty()) {
       return LocalRegions.NO_REPLICA;
     }
     Supervised supervised = logs.get(log);
@@ -73,6 +86,12 @@ final class ReplicaSupervisor {
     List<UUID> ids = replicas.ids();
     logs.keySet().retainAll(new HashSet<>(ids));
     boolean full = diskFull.getAsBoolean();
+    inbound.tick(
+        replicas.running().stream()
+            .flatMap(log -> log.others().stream())
+            .collect(Collectors.toSet()),
+        nowMs);
+    catchUp.observe(ids, replicas::running, nowMs);
     for (UUID id : ids) {
       Supervised supervised = logs.computeIfAbsent(id, first -> new Supervised());
       Optional<ReplicatedLog> log = replicas.running(id);
@@ -83,7 +102,8 @@ final class ReplicaSupervisor {
             status.running()
                 ? assess(log.get(), full || log.get().isDiskFull(), supervised.core.isStalled())
                 : ALL_REGIONS;
-        action = supervised.core.observe(status, supervised.unservedRegions > 0, nowMs);
+        action =
+            supervised.core.observe(status, supervised.unservedRegions > 0 && !stopping, nowMs);
       }
       switch (action) {
         case REOPEN -> execute(supervised, runtime.restarts(), () -> lifecycle.reopen(id));
@@ -98,10 +118,10 @@ final class ReplicaSupervisor {
   }
 
   /** Reports the log's impairment, and returns how many of its regions are affected. */
-  private static int assess(ReplicatedLog log, boolean diskFull, boolean stalled) {
-    if (diskFull || stalled) {
-      log.reportImpairment(
-          diskFull ? "its disk is nearly full" : "its log has not advanced for seconds");
+  private int assess(ReplicatedLog log, boolean diskFull, boolean stalled) {
+    Optional<String> ofAll = impairmentOfAll(log, diskFull, stalled);
+    if (ofAll.isPresent()) {
+      log.reportImpairment(ofAll.get());
       return ALL_REGIONS;
     }
     Map<UUID, String> impaired = log.impairedRegions();
@@ -113,25 +133,85 @@ final class ReplicaSupervisor {
     return impaired.size();
   }
 
+  private Optional<String> impairmentOfAll(ReplicatedLog log, boolean diskFull, boolean stalled) {
+    if (diskFull) {
+      return Optional.of("its disk is nearly full");
+    } else if (stalled) {
+      return Optional.of("its log has not advanced for seconds");
+    } else if (stopping) {
+      return Optional.of("its node is stopping");
+    }
+    return inbound.isCutOffFrom(log.others()) ? Optional.of(CUT_OFF) : Optional.empty();
+  }
+
+  /** See {@link RegionHost#unreadiness}. */
+  Optional<String> unreadiness() {
+    if (replicas.running().stream().anyMatch(log -> inbound.isCutOffFrom(log.others()))) {
+      return Optional.of("the other DataNodes cannot connect to this one");
+    }
+    return catchUp.isOver() ? Optional.empty() : Optional.of("the replicas are catching up");
+  }
+
+  /** See {@link RegionHost#handOverAll}. */
+  void handOverAll(Executor executor) throws InterruptedException {
+    stopping = true;
+    List<CompletableFuture<Void>> transfers = new ArrayList<>();
+    for (ReplicatedLog log : replicas.running()) {
+      if (log.status().role() == RaftStatus.Role.LEADER && log.others().size() > 1) {
+        int turn = transfers.size();
+        transfers.add(CompletableFuture.runAsync(() -> retire(log, turn), executor));
+      }
+    }
+    runtime.await(
+        CompletableFuture.allOf(transfers.toArray(CompletableFuture[]::new)), HAND_OVER_ALL_MS_MAX);
+  }
+
+  /**
+   * Equally good successors take turns. Without a quorum of others, the node keeps the log, so that
+   * it can still seal it.
+   */
+  private void retire(ReplicatedLog log, int turn) {
+    List<Integer> heirs = new ArrayList<>(log.others());
+    int members = heirs.size() + 1;
+    Map<Integer, Integer> unserved =
+        heirs.stream().collect(Collectors.toMap(node -> node, node -> unservedAt(log, node)));
+    heirs.removeIf(node -> unserved.get(node) == LocalRegions.NO_REPLICA);
+    Collections.rotate(heirs, turn);
+    heirs.sort(Comparator.comparing(unserved::get));
+    if (2 * heirs.size() > members && heirs.stream().anyMatch(node -> transfer(log, node))) {
+      LOG.info("{}: another DataNode leads now, because this one is stopping", log);
+    }
+  }
+
   /**
    * Only a replica that can serve more takes over, so the lead does not circle among impaired ones.
    */
   private void handOver(ReplicatedLog log, int unservedHere) {
+    String impairment = log.state().impairment();
     for (int node : log.others()) {
-      try {
-        if (peers.unservedRegions(log.id(), node) < unservedHere) {
-          String impairment = log.state().impairment();
-          log.group().transferLeader(node);
-          LOG.warn(
-              "{}: DataNode {} leads now, because this node cannot serve: {}",
-              log,
-              node,
-              impairment);
-          return;
-        }
-      } catch (IOException e) {
-        LOG.debug("{}: DataNode {} did not take over", log, node, e);
+      if (unservedAt(log, node) < unservedHere && transfer(log, node)) {
+        LOG.warn(
+            "{}: DataNode {} leads now, because this node cannot serve: {}", log, node, impairment);
+        return;
       }
+    }
+  }
+
+  private int unservedAt(ReplicatedLog log, int node) {
+    try {
+      return peers.unservedRegions(log.id(), node);
+    } catch (IOException unanswered) {
+      return LocalRegions.NO_REPLICA;
+    }
+  }
+
+  private static boolean transfer(ReplicatedLog log, int node) {
+    try {
+      log.group().transferLeader(node);
+      return true;
+    } catch (IOException e) {
+      LOG.debug("{}: DataNode {} did not take over", log, node, e);
+      return false;
     }
   }
 

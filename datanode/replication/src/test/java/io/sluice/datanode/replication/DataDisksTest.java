@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,5 +43,23 @@ class DataDisksTest {
     open("one");
     DurableFiles.deleteTree(home.resolve("two"));
     assertThat(open("one", "two")).containsExactly("one", "two");
+  }
+
+  @Test
+  void nothingIsWrittenBelowAnEmptyMountPoint() throws IOException {
+    var disks = new DataDisks(List.of(home.resolve("one"), home.resolve("two")), 1_024);
+    disks.open();
+    UUID log = new UUID(1, 1);
+    disks.place(log, disks.all().get(0));
+    Files.move(home.resolve("one"), home.resolve("unmounted"));
+    Files.createDirectory(home.resolve("one"));
+
+    disks.measure(0);
+    new FailedReplicas(disks).setAside(log);
+
+    assertThat(disks.missing()).containsExactly(home.resolve("one"));
+    assertThat(disks.forCopy().root()).isEqualTo(home.resolve("two"));
+    assertThat(home.resolve("one")).isEmptyDirectory();
+    disks.close();
   }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -70,6 +71,15 @@ public interface PeerReplicas {
 
   /** Asks a node for its {@link LocalRegions#unservedRegions}; 0 for a node before 0.4.0. */
   int unservedRegions(UUID log, int node) throws IOException;
+
+  /**
+   * Asks a node whether it {@link #reaches} this one. Does not block. The result is empty if the
+   * node does not answer.
+   */
+  CompletableFuture<Optional<Boolean>> callBack(int node);
+
+  /** Returns whether a node answers on a new connection. */
+  boolean reaches(int node);
 
   /**
    * Copies the file of a LoadFile entry from a peer that has it, see {@link LocalRegion#loadFile}.

@@ -1,6 +1,7 @@
 package io.sluice.datanode.internal.client;
 
 import io.sluice.common.file.DurableFiles;
+import io.sluice.common.net.CallBacks;
 import io.sluice.common.net.InternalClients;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.rpc.DataNodeLocation;
@@ -35,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
@@ -63,6 +65,7 @@ public final class ThriftPeers implements PeerReplicas, AutoCloseable {
   private volatile RateLimiter imageRate = RateLimiter.NONE;
   private final MonotonicClock clock;
   private final InternalClients<DataNodeService.Client> clients;
+  private final CallBacks<DataNodeService.Client> callBacks;
 
   /**
    * @param connectTimeoutMs for opening a connection
@@ -89,6 +92,7 @@ public final class ThriftPeers implements PeerReplicas, AutoCloseable {
     this.catalog = catalog;
     this.options = options;
     this.clock = clock;
+    this.callBacks = new CallBacks<>(new DataNodeService.Client.Factory(), tls);
     this.clients =
         new InternalClients<>(
             new DataNodeService.Client.Factory(),
@@ -196,6 +200,26 @@ public final class ThriftPeers implements PeerReplicas, AutoCloseable {
       }
       throw new IOException("DataNode " + node + " did not report its condition", e);
     }
+  }
+
+  @Override
+  public CompletableFuture<Optional<Boolean>> callBack(int node) {
+    return catalog
+        .index()
+        .dataNode(node)
+        .map(peer -> callBacks.ask(peer.getInternal(), client -> client.callBack(selfId)))
+        .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
+  }
+
+  @Override
+  public boolean reaches(int node) {
+    String noLog = new UUID(0, 0).toString();
+    return catalog
+        .index()
+        .dataNode(node)
+        .filter(
+            peer -> callBacks.reaches(peer.getInternal(), client -> client.unservedRegions(noLog)))
+        .isPresent();
   }
 
   /** It would be closed as idle; the peer's files go sooner so. */
@@ -392,6 +416,7 @@ public final class ThriftPeers implements PeerReplicas, AutoCloseable {
 
   @Override
   public void close() {
+    callBacks.close();
     clients.close();
   }
 }

@@ -230,6 +230,11 @@ public final class InternalService extends RegionCalls {
   }
 
   @Override
+  public boolean callBack(int nodeId) {
+    return ports.peers().reaches(nodeId);
+  }
+
+  @Override
   public NodeLoadResp nodeLoad() {
     return answer(
         "Node load",

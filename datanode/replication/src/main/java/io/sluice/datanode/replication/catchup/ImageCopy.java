@@ -21,6 +21,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +36,7 @@ public final class ImageCopy {
   private final PeerReplicas peers;
   private final Predicate<Path> corrupt;
   private final Consumer<Path> removed;
+  private final LongSupplier keptBytes;
   private final AtomicLong copiedBytes = new AtomicLong();
   private final Set<UUID> claimed = ConcurrentHashMap.newKeySet();
   private volatile String progress;
@@ -45,8 +47,11 @@ public final class ImageCopy {
    *
    * @param corrupt local files that must not be reused
    * @param removed called for each local file that is deleted to make room
+   * @param keptBytes the space that a copy must leave free
    */
-  public ImageCopy(PeerReplicas peers, Predicate<Path> corrupt, Consumer<Path> removed) {
+  public ImageCopy(
+      PeerReplicas peers, Predicate<Path> corrupt, Consumer<Path> removed, LongSupplier keptBytes) {
+    this.keptBytes = keptBytes;
     this.peers = peers;
     this.corrupt = corrupt;
     this.removed = removed;
@@ -133,7 +138,7 @@ public final class ImageCopy {
         incoming.adoptExpiryMark();
         open.get().replace(new RepairWindow(plan.obsolete(), List.of()), removed);
       }
-      download(region, node, source, left, incoming, freeBytes(directory));
+      download(region, node, source, left, incoming, directory);
       for (SealedFile file : plan.missing()) {
         link(file, incoming.copyOf(file));
       }
@@ -158,14 +163,10 @@ public final class ImageCopy {
       PeerReplicas.Image source,
       List<SealedFile> files,
       IncomingImage incoming,
-      long freeBytes)
+      Path directory)
       throws IOException {
     long totalBytes = bytesOf(files);
-    if (freeBytes < totalBytes) {
-      throw new IOException(
-          "region %s needs %,d more bytes, but the disk has %,d"
-              .formatted(region, totalBytes, freeBytes));
-    }
+    requireSpace(region, directory, totalBytes);
     if (!files.isEmpty()) {
       LOG.info(
           "Region {}: copying {} missing files with {} bytes from DataNode {}",
@@ -189,6 +190,16 @@ public final class ImageCopy {
       BlockChecksums.create(new FileKey(copy, file.lengthBytes(), file.crc32c()));
       doneBytes += file.lengthBytes();
       copiedBytes.addAndGet(file.lengthBytes());
+      requireSpace(region, directory, totalBytes - doneBytes);
+    }
+  }
+
+  private void requireSpace(UUID region, Path directory, long bytes) throws IOException {
+    long freeBytes = freeBytes(directory);
+    if (freeBytes < bytes) {
+      throw new IOException(
+          "region %s needs %,d more bytes, but the disk has %,d"
+              .formatted(region, bytes, freeBytes));
     }
   }
 
@@ -196,7 +207,7 @@ public final class ImageCopy {
     return files.stream().mapToLong(SealedFile::lengthBytes).sum();
   }
 
-  private static long freeBytes(Path directory) throws IOException {
-    return Files.getFileStore(directory).getUsableSpace();
+  private long freeBytes(Path directory) throws IOException {
+    return Math.max(0, Files.getFileStore(directory).getUsableSpace() - keptBytes.getAsLong());
   }
 }

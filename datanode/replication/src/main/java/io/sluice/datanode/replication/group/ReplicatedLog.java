@@ -44,6 +44,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.protocol.Message;
@@ -105,8 +106,15 @@ public final class ReplicatedLog implements RaftGroup.Host, RegionLog, SnapshotI
    * @param folder of its own region, or with those that share it inside
    * @param raftFolder of its entries
    * @param full whether its disk takes no more rows
+   * @param keptBytes the free space below which that happens
    */
-  public record Place(UUID id, int nodeId, Path folder, Path raftFolder, BooleanSupplier full) {}
+  public record Place(
+      UUID id,
+      int nodeId,
+      Path folder,
+      Path raftFolder,
+      BooleanSupplier full,
+      LongSupplier keptBytes) {}
 
   /** Opens the stores of the log and its regions. {@link #start} then joins the group. */
   public ReplicatedLog(
@@ -124,8 +132,11 @@ public final class ReplicatedLog implements RaftGroup.Host, RegionLog, SnapshotI
 
     this.runtime = shared.runtime();
     this.ticks = shared.ticks();
+    // The quorum may depend on the copy for a member, but not on that for a new replica.
+    LongSupplier keptBytes = () -> group.status().member() ? 0 : place.keptBytes().getAsLong();
     this.images =
-        new ImageCopy(shared.peers(), shared.corrupt()::holds, shared.merging().files().removed());
+        new ImageCopy(
+            shared.peers(), shared.corrupt()::holds, shared.merging().files().removed(), keptBytes);
     this.install = new SnapshotInstall(id, this, runtime.clock());
     IncomingImage incoming = stores.incoming(place.folder(), id);
     PeerFiles missing =

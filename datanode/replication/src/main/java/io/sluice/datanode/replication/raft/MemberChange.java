@@ -102,6 +102,11 @@ public final class MemberChange {
 
   /** Returns once that member leads. */
   public void lead(int toNode) throws StatusException {
+    if (contains(raft.members(), toNode) && isAbsent(toNode)) {
+      throw new StatusException(
+          StatusCode.INTERNAL_ERROR,
+          "DataNode " + toNode + " does not respond or is stopping, so it cannot lead log " + id);
+    }
     try {
       raft.transferLeader(toNode);
     } catch (IOException e) {

@@ -84,6 +84,9 @@ public interface RaftGroup extends Closeable {
   /** Returns what every other member is known to have committed; Long.MAX_VALUE without others. */
   long slowestCommit() throws IOException;
 
+  /** Returns the highest commit index that this member has heard of. */
+  long highestCommit();
+
   /**
    * Appends a message. The messages of one thread keep their order.
    *

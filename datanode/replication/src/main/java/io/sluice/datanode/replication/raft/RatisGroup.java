@@ -156,6 +156,18 @@ final class RatisGroup implements RaftGroup {
   }
 
   @Override
+  public long highestCommit() {
+    try {
+      return division().getCommitInfos().stream()
+          .mapToLong(CommitInfoProto::getCommitIndex)
+          .max()
+          .orElse(-1);
+    } catch (IOException closed) {
+      return -1;
+    }
+  }
+
+  @Override
   public long slowestCommit() throws IOException {
     RaftServer.Division division = division();
     long others = division.getRaftConf().getCurrentPeers().size() - 1L;

@@ -17,15 +17,14 @@ class DiskPlanTest {
     Map<String, DiskPlan.Space> disks =
         Map.of(
             "full",
-            new DiskPlan.Space(1_000, 100),
+            new DiskPlan.Space(1_000, 100, 0),
             "busy",
-            new DiskPlan.Space(1_000, 900),
+            new DiskPlan.Space(1_000, 900, 0),
             "idle",
-            new DiskPlan.Space(1_000, 880));
+            new DiskPlan.Space(1_000, 880, 0));
     Map<String, Integer> logs = Map.of("full", 0, "busy", 2, "idle", 1);
 
-    assertThat(DiskPlan.forNewLog(List.of("full", "busy", "idle"), disks::get, logs::get))
-        .contains("idle");
+    assertThat(DiskPlan.forNewLog(disks, logs::get)).contains("idle");
   }
 
   @Test
@@ -38,7 +37,11 @@ class DiskPlanTest {
       while (spaces(totals, logs).get(0).freeBytes() > logBytesMax) {
         logs.add(
             new DiskPlan.Log<>(
-                new UUID(0, logs.size()), 0, random.nextLong(logBytesMax / 4, logBytesMax)));
+                new UUID(0, logs.size()),
+                0,
+                random.nextLong(logBytesMax / 4, logBytesMax),
+                0,
+                true));
       }
 
       int moves = 0;
@@ -46,7 +49,9 @@ class DiskPlanTest {
           move.isPresent();
           move = DiskPlan.next(spaces(totals, logs), logs)) {
         int at = (int) move.get().log().getLeastSignificantBits();
-        logs.set(at, new DiskPlan.Log<>(move.get().log(), move.get().to(), logs.get(at).bytes()));
+        logs.set(
+            at,
+            new DiskPlan.Log<>(move.get().log(), move.get().to(), logs.get(at).bytes(), 0, true));
         assertThat(++moves).as("seed %d", seed).isLessThan(2 * logs.size());
       }
 
@@ -64,7 +69,7 @@ class DiskPlanTest {
     logs.forEach(log -> free[log.disk()] -= log.bytes());
     Map<Integer, DiskPlan.Space> spaces = new TreeMap<>();
     for (int disk = 0; disk < totals.length; disk++) {
-      spaces.put(disk, new DiskPlan.Space(totals[disk], free[disk]));
+      spaces.put(disk, new DiskPlan.Space(totals[disk], free[disk], 0));
     }
     return spaces;
   }

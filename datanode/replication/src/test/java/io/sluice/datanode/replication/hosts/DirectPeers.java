@@ -79,6 +79,16 @@ public final class DirectPeers {
     }
 
     @Override
+    public CompletableFuture<Optional<Boolean>> callBack(int node) {
+      return CompletableFuture.completedFuture(Optional.empty());
+    }
+
+    @Override
+    public boolean reaches(int node) {
+      return true;
+    }
+
+    @Override
     public int unservedRegions(UUID log, int node) throws IOException {
       return reached(node).unservedRegions(log);
     }

@@ -1,0 +1,92 @@
+package io.sluice.confignode;
+
+import io.sluice.common.config.HostPort;
+import io.sluice.common.net.InternalClients;
+import io.sluice.common.net.NodeTls;
+import io.sluice.common.rpc.ConfigNodeService;
+import io.sluice.common.rpc.RegisterConfigNodeReq;
+import io.sluice.common.rpc.RegisterDataNodeReq;
+import io.sluice.common.thread.Backoff;
+import io.sluice.common.time.MonotonicClock;
+import io.sluice.confignode.thrift.ImageConverter;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import org.apache.thrift.TException;
+import org.apache.thrift.transport.TTransportException;
+
+/**
+ * Keeps a ConfigNode that has lost its directory from creating a second cluster. The nodes of a
+ * cluster keep calling a missing ConfigNode, so the founder listens for such calls while it starts.
+ * Calls of new nodes wait meanwhile. Thread-safe.
+ */
+final class Founding implements InvocationHandler {
+  /** ConfigNodes call a missing member four times a second. */
+  private static final long LISTEN_MS = 750;
+
+  private static final int ANSWER_MS_MAX = 1_000;
+  private static final long POLL_MS = 20;
+
+  private final Backoff listening = Backoff.within(MonotonicClock.SYSTEM, LISTEN_MS, POLL_MS);
+  private final CompletableFuture<ConfigNodeService.Iface> founded = new CompletableFuture<>();
+  private volatile boolean expected;
+
+  /** Returns those of the ConfigNodes that belong to a cluster already. Blocks. */
+  static List<HostPort> existing(List<HostPort> nodes, NodeTls tls) {
+    try (var clients =
+        new InternalClients<>(
+            new ConfigNodeService.Client.Factory(), tls, ANSWER_MS_MAX, ANSWER_MS_MAX)) {
+      return nodes.stream().filter(node -> hasCluster(clients, node)).toList();
+    }
+  }
+
+  private static boolean hasCluster(
+      InternalClients<ConfigNodeService.Client> clients, HostPort node) {
+    try {
+      return !clients
+          .call(ImageConverter.endpoint(node), client -> client.identify())
+          .getClusterId()
+          .isEmpty();
+    } catch (TException unanswered) {
+      return false;
+    }
+  }
+
+  /** Returns the service for the time until {@link #complete}. */
+  ConfigNodeService.Iface service() {
+    return (ConfigNodeService.Iface)
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(), new Class<?>[] {ConfigNodeService.Iface.class}, this);
+  }
+
+  @Override
+  public Object invoke(Object proxy, Method method, Object[] arguments)
+      throws ReflectiveOperationException, TTransportException {
+    if (!isFromNewNode(arguments)) {
+      expected = true;
+    }
+    try {
+      return method.invoke(founded.get(), arguments);
+    } catch (InterruptedException | ExecutionException closing) {
+      throw new TTransportException(TTransportException.END_OF_FILE, closing);
+    }
+  }
+
+  /** A new node registers before it makes any other call. */
+  private static boolean isFromNewNode(Object[] arguments) {
+    Object request = arguments == null ? null : arguments[0];
+    return (request instanceof RegisterDataNodeReq data && !data.isSetClusterId())
+        || (request instanceof RegisterConfigNodeReq config && !config.isSetClusterId());
+  }
+
+  /**
+   * Returns false if another cluster expects a ConfigNode at this address. Otherwise the waiting
+   * calls go to the handler.
+   */
+  boolean complete(ConfigNodeService.Iface handler) throws InterruptedException {
+    return !listening.await(() -> expected) && founded.complete(handler);
+  }
+}
