@@ -126,7 +126,7 @@ health() {
   local role address port metrics
   role="$(tr '\0' '\n' </proc/1/cmdline | tail -1)"
   addresses "$role"
-  if [ "$role" = confignode ]; then
+  if [ "$role" = confignode ] || [ -e "$home/run/datanode.removed" ]; then
     address="$(setting iotdb-confignode.properties cn_internal_address)"
     port="$(setting iotdb-confignode.properties cn_internal_port)"
     metrics="$(setting iotdb-confignode.properties cn_metric_prometheus_reporter_port)"

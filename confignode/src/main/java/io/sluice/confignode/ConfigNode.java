@@ -93,7 +93,7 @@ public final class ConfigNode implements AutoCloseable {
     configuration = files;
   }
 
-  /** Before {@link #start}: the ConfigNodes that the configuration names for DataNodes. */
+  /** Before {@link #start}: the ConfigNodes that a DataNode in the same home would use. */
   void alsoLookAt(List<HostPort> nodes) {
     dataNodeSeeds = nodes;
   }
@@ -122,6 +122,7 @@ public final class ConfigNode implements AutoCloseable {
 
   private void startAll() throws IOException, InterruptedException {
     NodeFolder folder = open(new NodeFolder(options.folder()));
+    folder.discardIfTentative();
     Optional<NodeIdentity> known = folder.identity();
     checkName(known);
     if (known.isPresent()) {
@@ -158,6 +159,9 @@ public final class ConfigNode implements AutoCloseable {
       identity =
           new NodeIdentity(
               identity.clusterId(), identity.clusterName(), identity.nodeId(), raftPort);
+    }
+    if (founding.isPresent()) {
+      folder.markTentative(identity.clusterId());
     }
     if (!Optional.of(identity).equals(known)) {
       folder.write(identity);
@@ -201,10 +205,8 @@ public final class ConfigNode implements AutoCloseable {
     }
   }
 
-  /** A list for DataNodes that lacks this node may be about another cluster. */
   private List<HostPort> otherConfigNodes() {
     return Stream.of(options.seeds(), dataNodeSeeds)
-        .filter(nodes -> nodes.contains(internal()))
         .flatMap(List::stream)
         .filter(node -> !node.equals(internal()))
         .distinct()
@@ -213,15 +215,17 @@ public final class ConfigNode implements AutoCloseable {
 
   private void completeFounding(Founding founding, NodeFolder folder)
       throws IOException, InterruptedException {
-    if (!founding.complete(handler)) {
+    if (founding.isExpectedByOthers()) {
       close();
-      folder.discard(identity.clusterId());
+      folder.discardIfTentative();
       throw new IOException(
           ("%s has no metadata, but the nodes of a running cluster expect a ConfigNode at %s, so no second cluster is created."
                   + " Mount or restore the directory. If it is lost, run REMOVE CONFIGNODE, and name another ConfigNode in cn_target_config_node_list."
                   + " To create a new cluster, stop the old nodes first. See docs/operate/recovery.md.")
               .formatted(options.folder(), internal()));
     }
+    folder.confirm(identity.clusterId());
+    founding.complete(handler);
   }
 
   private void checkName(Optional<NodeIdentity> known) throws IOException {

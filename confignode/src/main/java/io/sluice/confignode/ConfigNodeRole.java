@@ -1,5 +1,6 @@
 package io.sluice.confignode;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
 import io.sluice.common.file.FileTrouble;
@@ -13,9 +14,11 @@ import io.sluice.common.node.NodeFault;
 import io.sluice.common.node.NodeRole;
 import io.sluice.common.node.NodeStartException;
 import io.sluice.common.node.Reconfiguration;
+import io.sluice.common.node.SeenConfigNodes;
 import io.sluice.common.time.WallClock;
 import io.sluice.confignode.ConfigNodeOptions.Tuning;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 
 /** A ConfigNode as the settings describe it. */
@@ -48,7 +51,7 @@ public final class ConfigNodeRole implements NodeRole {
       lastStop.delete();
       ConfigNode node = new ConfigNode(options(settings, certificates.tls()), metrics.registry());
       node.whenRefused(fault);
-      node.alsoLookAt(settings.get(Parameters.DN_TARGETS));
+      node.alsoLookAt(knownToDataNodes(settings));
       node.configuredBy(NodeConfiguration.of(reconfiguration));
       node.start();
       metrics.readiness().started(node.group()::unreadiness);
@@ -67,6 +70,20 @@ public final class ConfigNodeRole implements NodeRole {
         metrics.close();
       }
     }
+  }
+
+  /** A configured list that lacks this node may be about another cluster. */
+  private static List<HostPort> knownToDataNodes(Settings settings) {
+    var self =
+        new HostPort(
+            settings.get(Parameters.CN_INTERNAL_ADDRESS),
+            settings.get(Parameters.CN_INTERNAL_PORT));
+    List<HostPort> nodes =
+        new ArrayList<>(new SeenConfigNodes(settings.folder(Parameters.DN_SYSTEM_DIR)).nodes());
+    if (settings.get(Parameters.DN_TARGETS).contains(self)) {
+      nodes.addAll(settings.get(Parameters.DN_TARGETS));
+    }
+    return nodes;
   }
 
   private static ConfigNodeOptions options(Settings settings, NodeTls tls) {

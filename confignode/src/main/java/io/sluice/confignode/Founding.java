@@ -83,10 +83,15 @@ final class Founding implements InvocationHandler {
   }
 
   /**
-   * Returns false if another cluster expects a ConfigNode at this address. Otherwise the waiting
-   * calls go to the handler.
+   * Returns whether another cluster expects a ConfigNode at this address. Blocks until it has
+   * listened long enough.
    */
-  boolean complete(ConfigNodeService.Iface handler) throws InterruptedException {
-    return !listening.await(() -> expected) && founded.complete(handler);
+  boolean isExpectedByOthers() throws InterruptedException {
+    return listening.await(() -> expected);
+  }
+
+  /** Passes the waiting calls, and all later ones, to the handler. */
+  void complete(ConfigNodeService.Iface handler) {
+    founded.complete(handler);
   }
 }

@@ -98,11 +98,31 @@ final class NodeFolder implements AutoCloseable {
     return MetadataGroup.isStoredIn(raftFolder(), clusterId);
   }
 
-  /** Removes a cluster that was created just now and has served nobody. */
-  void discard(UUID clusterId) throws IOException {
-    DurableFiles.deleteTree(raftFolder().resolve(clusterId.toString()));
-    Files.delete(folder.resolve(IDENTITY));
+  /** Records that a new cluster has served nobody, until {@link #confirm}. */
+  void markTentative(UUID clusterId) throws IOException {
+    DurableFiles.replace(tentative(clusterId), new byte[0]);
+  }
+
+  void confirm(UUID clusterId) throws IOException {
+    Files.delete(tentative(clusterId));
     DurableFiles.syncFolder(folder);
+  }
+
+  /** Removes a cluster that was never confirmed. */
+  void discardIfTentative() throws IOException {
+    Optional<UUID> cluster =
+        identity().map(NodeIdentity::clusterId).filter(id -> Files.exists(tentative(id)));
+    if (cluster.isPresent()) {
+      DurableFiles.deleteTree(raftFolder().resolve(cluster.get().toString()));
+      DurableFiles.syncFolder(raftFolder());
+      Files.delete(folder.resolve(IDENTITY));
+      DurableFiles.syncFolder(folder);
+      Files.delete(tentative(cluster.get()));
+    }
+  }
+
+  private Path tentative(UUID clusterId) {
+    return folder.resolve("tentative-" + clusterId);
   }
 
   Path raftFolder() {

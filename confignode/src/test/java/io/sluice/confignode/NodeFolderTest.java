@@ -1,10 +1,13 @@
 package io.sluice.confignode;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.common.file.DurableFiles;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,5 +33,20 @@ class NodeFolderTest {
     assertThatIOException()
         .isThrownBy(this::startAndStop)
         .withMessageContainingAll("metadata log", "is missing", "from a backup");
+  }
+
+  @Test
+  void onlyAnUnconfirmedClusterIsDiscarded(@TempDir Path directory) throws IOException {
+    var identity = new NodeFolder.NodeIdentity(new UUID(1, 1), "cloud", 0, 1);
+    try (var node = new NodeFolder(directory)) {
+      node.write(identity);
+      node.markTentative(new UUID(2, 2));
+      node.discardIfTentative();
+      assertThat(node.identity()).contains(identity);
+
+      node.markTentative(identity.clusterId());
+      node.discardIfTentative();
+      assertThat(node.identity()).isEmpty();
+    }
   }
 }

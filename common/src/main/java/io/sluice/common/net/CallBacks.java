@@ -33,7 +33,7 @@ public final class CallBacks<C extends TServiceClient> implements AutoCloseable 
     questions.offer(
         () -> {
           try {
-            answer.complete(Optional.of(asking.callIdempotent(peer, question)));
+            answer.complete(Optional.of(callOnce(asking, peer, question)));
           } catch (TException | RuntimeException e) {
             boolean older =
                 e instanceof TApplicationException call
@@ -44,18 +44,26 @@ public final class CallBacks<C extends TServiceClient> implements AutoCloseable 
     return answer;
   }
 
-  /**
-   * Returns whether a node answers on a new connection, because a firewall may let the existing
-   * ones pass. Blocks.
-   */
+  /** Returns whether a node answers on a new connection. Blocks. */
   public boolean reaches(Endpoint node, InternalClients.Call<C, ?> call) {
     try {
-      calling.callFresh(node, call);
+      callOnce(calling, node, call);
       return true;
     } catch (TException unanswered) {
       return false;
+    }
+  }
+
+  /**
+   * A firewall or a DNS outage may spare existing connections. If no node can open a new one, none
+   * gets a negative answer.
+   */
+  private <T> T callOnce(InternalClients<C> clients, Endpoint node, InternalClients.Call<C, T> call)
+      throws TException {
+    try {
+      return clients.callFresh(node, call);
     } finally {
-      calling.forget(node);
+      clients.forget(node);
     }
   }
 

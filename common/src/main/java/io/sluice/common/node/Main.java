@@ -10,6 +10,7 @@ import io.sluice.common.file.FileTrouble;
 import io.sluice.common.thread.Lane;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -118,6 +119,7 @@ public final class Main {
     }
     for (String name : roles) {
       Part part = new Part(name);
+      markRemoved(name, false);
       try {
         part.node = role(name).start(settings, reconfiguration, part);
         running.push(part);
@@ -125,7 +127,7 @@ public final class Main {
         if (!part.removed || running.isEmpty()) {
           throw e;
         }
-        warnOfRemoval(e.getMessage());
+        warnOfRemoval(part, e.getMessage());
       }
     }
   }
@@ -166,13 +168,28 @@ public final class Main {
   private synchronized void retire(Part part, String why) {
     if (running.size() > 1 && running.remove(part)) {
       part.close();
-      warnOfRemoval(why);
+      warnOfRemoval(part, why);
     } else if (running.contains(part)) {
       fault(why);
     }
   }
 
-  private void warnOfRemoval(String why) {
+  /** The health check of a container must not probe a node that has been removed. */
+  private static void markRemoved(String role, boolean removed) {
+    Path mark = home().resolve("run/" + role + ".removed");
+    try {
+      if (removed) {
+        Files.writeString(mark, "");
+      } else {
+        Files.deleteIfExists(mark);
+      }
+    } catch (IOException e) {
+      LOG.warn("Cannot update {}: {}", mark, FileTrouble.textOf(e));
+    }
+  }
+
+  private void warnOfRemoval(Part part, String why) {
+    markRemoved(part.role, true);
     String warning =
         "%s This process continues as a %s, whose directories are still needed."
             .formatted(why, running.element().role);

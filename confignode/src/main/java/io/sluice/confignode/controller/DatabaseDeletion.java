@@ -73,7 +73,9 @@ final class DatabaseDeletion {
    */
   void run(List<String> names, boolean force)
       throws StatusException, NotLeadingException, InterruptedException {
-    List<Region> regions = regionsOf(names);
+    ClusterImage before = image.get();
+    List<Region> regions = regionsOf(before, names);
+    List<Region> logs = regions.stream().map(before.databases()::logOf).distinct().toList();
     if (!force) {
       CatalogDelivery probe = broadcast.start();
       requireNone(
@@ -88,15 +90,14 @@ final class DatabaseDeletion {
     closer.close(Set.copyOf(names));
     if (!force) {
       requireNone(
-          () -> possibleWriters(regions, delivery),
+          () -> possibleWriters(regions, logs, delivery),
           "The database was removed from the catalog, but DataNodes %s have not confirmed this. Writes"
               + " that they accept for it are deleted with it. Reconnect or stop these nodes"
               + " before you write to the database again.");
     }
   }
 
-  private List<Region> regionsOf(List<String> names) {
-    ClusterImage now = image.get();
+  private static List<Region> regionsOf(ClusterImage now, List<String> names) {
     return names.stream()
         .map(now.databases().databases()::get)
         .filter(Objects::nonNull)
@@ -113,10 +114,15 @@ final class DatabaseDeletion {
             region -> health.replicas(now.databases().logOf(region)));
   }
 
-  private Set<Integer> possibleWriters(List<Region> regions, CatalogDelivery delivery) {
+  private Set<Integer> possibleWriters(
+      List<Region> regions, List<Region> logs, CatalogDelivery delivery) {
     ClusterImage now = image.get();
-    return fence(delivery)
-        .possibleWriters(withExistingLog(now, regions), region -> isClosed(now, region));
+    DeletionFence fence = fence(delivery);
+    Set<Integer> throughLogs =
+        fence.possibleWriters(logs, log -> !DeletionFence.outlivesItsDrop(log, now.databases()));
+    return throughLogs.isEmpty()
+        ? fence.possibleWriters(withExistingLog(now, regions), region -> isClosed(now, region))
+        : throughLogs;
   }
 
   /** Reads the silent nodes first, so that one which answers meanwhile is not missed. */

@@ -82,7 +82,7 @@ record LoadSurvey(ClusterImage image, NodeHealth health, SortedMap<Integer, Node
           nodes.put(
               id,
               new ClusterLoad.Node(
-                  disksOf(answer),
+                  disksOf(id, answer),
                   answer.getSizeBytes(),
                   logsMax.getOrDefault(id, Integer.MAX_VALUE),
                   answer.getLogBytesMax()));
@@ -106,8 +106,9 @@ record LoadSurvey(ClusterImage image, NodeHealth health, SortedMap<Integer, Node
     return new ClusterLoad(nodes, known, regions, logs);
   }
 
-  /** Version 0.4.0 describes its disks as one. */
-  private static List<ClusterLoad.Disk> disksOf(NodeLoadResp answer) {
+  /** Version 0.4.0 reports the logs of all its disks with the room of one. */
+  private List<ClusterLoad.Disk> disksOf(int node, NodeLoadResp answer) {
+    int merged = answer.isSetDisks() ? 1 : health.diskCount(List.of(node));
     Map<String, Long> logBytes = answer.getLogBytes();
     List<DiskLoad> disks =
         answer.isSetDisks()
@@ -119,7 +120,7 @@ record LoadSurvey(ClusterImage image, NodeHealth health, SortedMap<Integer, Node
             disk ->
                 new ClusterLoad.Disk(
                     new DiskRoom(
-                        disk.getLogs().stream().mapToLong(logBytes::get).sum(),
+                        disk.getLogs().stream().mapToLong(logBytes::get).sum() / merged,
                         disk.getRoomBytes()),
                     disk.getFreeBytes() >= SPLIT_ROOM_BYTES,
                     disk.getLogs().stream().map(UUID::fromString).collect(Collectors.toSet())))

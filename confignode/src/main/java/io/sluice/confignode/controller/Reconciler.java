@@ -20,9 +20,13 @@ import org.slf4j.LoggerFactory;
 final class Reconciler {
   private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
 
+  /** A healthy task also waits briefly, for example for the heartbeat that names a new leader. */
+  static final int TICKS_BEFORE_STUCK = 5;
+
   private final Executor workers;
   private final Map<String, CompletableFuture<Void>> running = new ConcurrentHashMap<>();
   private final Map<String, String> reasons = new ConcurrentHashMap<>();
+  private final Map<String, Integer> waitedTicks = new ConcurrentHashMap<>();
   private final Set<String> requested = ConcurrentHashMap.newKeySet();
 
   /** One step of a task. It may block. An exception is a reason to wait. */
@@ -89,7 +93,14 @@ final class Reconciler {
       Outcome outcome;
       do {
         outcome = step.run();
-        outcome.reason().ifPresentOrElse(reason -> waits(task, reason), () -> reasons.remove(task));
+        outcome
+            .reason()
+            .ifPresentOrElse(
+                reason -> waits(task, reason),
+                () -> {
+                  reasons.remove(task);
+                  waitedTicks.remove(task);
+                });
       } while (outcome.advanced());
     } catch (IOException | StatusException e) {
       waits(task, String.valueOf(e.getMessage()));
@@ -119,14 +130,17 @@ final class Reconciler {
     return running.containsKey(task);
   }
 
-  /** Returns why the latest step of a task could not proceed. */
+  /** Returns why a task cannot proceed, once it has waited for a few ticks. */
   Optional<String> reason(String task) {
-    return Optional.ofNullable(reasons.get(task));
+    return Optional.ofNullable(reasons.get(task))
+        .filter(any -> waitedTicks.getOrDefault(task, 0) >= TICKS_BEFORE_STUCK);
   }
 
   /** Forgets the tasks that were not requested since the previous call. */
   void endTick() {
     reasons.keySet().retainAll(requested);
     requested.clear();
+    waitedTicks.keySet().retainAll(reasons.keySet());
+    reasons.keySet().forEach(task -> waitedTicks.merge(task, 1, Integer::sum));
   }
 }

@@ -49,13 +49,14 @@ final class RegionChanges {
   private final long leadPauseMs;
 
   private final Map<Integer, Long> leadMovedAtMs = new ConcurrentHashMap<>();
+  private final Map<Integer, Integer> leadMovedTo = new ConcurrentHashMap<>();
   private final CatchUpTargets catchUp = new CatchUpTargets();
 
   /** Logs at rest whose lead is being moved. */
   private final Set<Integer> leadMoves = ConcurrentHashMap.newKeySet();
 
   /**
-   * @param leadPauseMs between two tries to give a region's lead to the preferred replica
+   * @param leadPauseMs between two tries to give a region's lead to the same preferred replica
    */
   RegionChanges(LeaderContext context, MonotonicClock clock, long leadPauseMs) {
     this.context = context;
@@ -109,7 +110,7 @@ final class RegionChanges {
         RegionSteps.next(region, change, context.health().replicas(region), now.nodes().silent());
     Optional<String> failure = carryOut(now, region, action);
     if (failure.isPresent()) {
-      return Outcome.waiting(change.text() + ": " + failure.get());
+      return Outcome.waiting(failure.get());
     }
     if (action instanceof Action.TransferLeader || action instanceof Action.First) {
       // The next heartbeats tell who leads now.
@@ -127,6 +128,7 @@ final class RegionChanges {
         catchUp.filter(region.id(), RegionSteps.atRest(now.nodes(), region, seen, running), seen);
     boolean calm =
         action instanceof Action.TransferLeader
+            && region.replicas().get(0).equals(leadMovedTo.get(region.id()))
             && clock.nowMs() - leadMovedAtMs.getOrDefault(region.id(), -leadPauseMs) < leadPauseMs;
     return calm ? new Action.Rest() : action;
   }
@@ -140,6 +142,7 @@ final class RegionChanges {
     Action action = atRest(now, region);
     if (action instanceof Action.TransferLeader) {
       leadMovedAtMs.put(regionId, clock.nowMs());
+      leadMovedTo.put(regionId, region.replicas().get(0));
       leadMoves.add(regionId);
     }
     Optional<String> failure;

@@ -95,7 +95,7 @@ final class RegionKeeper implements AutoCloseable {
   void tickStale() {
     for (StaleReplica stale : context.image().databases().stale()) {
       DataNodeMember node = context.image().nodes().dataNodes().get(stale.dataNode());
-      if (answers(node) && !isChanging(stale.region())) {
+      if (answers(node)) {
         var unused =
             context
                 .tasks()
@@ -119,10 +119,16 @@ final class RegionKeeper implements AutoCloseable {
     if (!answers(node) || !context.image().databases().stale().contains(stale)) {
       return Outcome.DONE;
     }
-    return call(
-        node,
-        client -> client.deleteRegion(stale.region().toString()),
-        new RegionCommand.ConfirmStale(stale));
+    InternalClients.Call<DataNodeService.Client, Status> deletion =
+        client -> client.deleteRegion(stale.region().toString());
+    if (isChanging(stale.region())) {
+      // The replica must reject writes at once. The deletion counts when it is repeated after the
+      // change.
+      return CallFailure.textOf(node, () -> context.calls().operate(node, deletion))
+          .map(Outcome::waiting)
+          .orElse(Outcome.DONE);
+    }
+    return call(node, deletion, new RegionCommand.ConfirmStale(stale));
   }
 
   private CompletableFuture<Void> ask(Region region, DataNodeMember node) {

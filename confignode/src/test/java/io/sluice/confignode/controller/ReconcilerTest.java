@@ -15,8 +15,7 @@ class ReconcilerTest {
 
   @Test
   void aTaskRunsOnceAtATimeUntilItWaits() {
-    var outcomes =
-        new ArrayDeque<>(List.of(Outcome.ADVANCED, Outcome.waiting("no leader"), Outcome.DONE));
+    var outcomes = new ArrayDeque<>(List.of(Outcome.ADVANCED, Outcome.waiting("no leader")));
     tasks.start("move", outcomes::remove);
     CompletableFuture<Void> joined = tasks.attempt("move", outcomes::remove);
     assertThat(work).hasSize(1);
@@ -24,26 +23,35 @@ class ReconcilerTest {
 
     work.remove().run();
     assertThat(joined).isCompleted();
+    assertThat(outcomes).isEmpty();
+    assertThat(tasks.reason("move")).as("after a short wait").isEmpty();
+
+    repeat(() -> Outcome.waiting("no leader"));
     assertThat(tasks.reason("move")).contains("no leader");
 
-    tasks.start("move", outcomes::remove);
+    tasks.start("move", () -> Outcome.DONE);
     work.remove().run();
     assertThat(tasks.reason("move")).isEmpty();
   }
 
   @Test
   void aFailureIsAReasonUntilTheTaskIsNoLongerRequested() {
-    tasks.start(
-        "move",
+    repeat(
         () -> {
           throw new IllegalStateException("broken");
         });
-    work.remove().run();
-    tasks.endTick();
     assertThat(tasks.isRunning("move")).isFalse();
     assertThat(tasks.reason("move").orElseThrow()).contains("broken");
 
     tasks.endTick();
     assertThat(tasks.reason("move")).isEmpty();
+  }
+
+  private void repeat(Reconciler.Step step) {
+    for (int tick = 0; tick < Reconciler.TICKS_BEFORE_STUCK; tick++) {
+      tasks.start("move", step);
+      work.remove().run();
+      tasks.endTick();
+    }
   }
 }

@@ -193,7 +193,9 @@ final class Machines {
                     log.uuid(),
                     new ClusterLoad.Log(
                         Set.copyOf(serving(log)),
-                        false,
+                        serving(log).stream()
+                            .anyMatch(
+                                node -> diskOf(log, node).orElseThrow().space().freeBytes() <= 0),
                         seen(log),
                         Optional.ofNullable(failures.get(log.id())))));
     return new ClusterLoad(nodes, known(), sizes, logs);

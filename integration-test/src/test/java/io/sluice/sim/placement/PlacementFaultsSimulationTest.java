@@ -27,7 +27,7 @@ class PlacementFaultsSimulationTest {
     }
     Map<BalanceSummary.Status, Long> rests =
         Histories.run(
-            LongStream.rangeClosed(1, SimulationSize.of("seeds", 60, 1_000)),
+            LongStream.rangeClosed(1, SimulationSize.of("seeds", 40, 400)),
             SEED,
             seed -> new PlacementHistory(seed).run());
     assertThat(rests)

@@ -16,6 +16,7 @@ import io.sluice.confignode.core.metadata.Database;
 import io.sluice.confignode.core.metadata.DatabasesImage;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.core.metadata.Region;
+import io.sluice.confignode.core.metadata.RegionChange;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -239,13 +240,18 @@ final class PlacementHistory {
   private void checkNothingPossibleIsLeft(Region region) {
     Region log = machines.logOf(region);
     if (!machines.serving(log).equals(log.replicas())
-        || !BalanceCommand.isIdle(machines.image, log.id())
-        || machines.image.balance().pinned().containsKey(log.id())) {
+        || machines.image.balance().splitInto(log.uuid()).isPresent()) {
+      return;
+    }
+    RegionChange stuck = databases().changes().get(log.id());
+    if (stuck != null
+        && (stuck.from() == RegionChange.NOBODY || machines.hasRoom(log, stuck.from()))) {
       return;
     }
     boolean splittable =
-        log.replicas().stream()
-            .allMatch(node -> machines.diskOf(log, node).orElseThrow().space().freeBytes() > 0);
+        stuck == null
+            && log.replicas().stream()
+                .allMatch(node -> machines.diskOf(log, node).orElseThrow().space().freeBytes() > 0);
     long bytes = machines.bytesOf(splittable ? region : log);
     if (machines.known().running().stream()
         .anyMatch(node -> !log.replicas().contains(node) && hasAmpleRoom(node, bytes))) {

@@ -8,8 +8,10 @@ import io.sluice.sim.disk.SimDisk;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -57,6 +59,7 @@ class FailingDiskSimulationTest {
 
   @ParameterizedTest
   @EnumSource(Script.class)
+  @Timeout(value = 1, unit = TimeUnit.HOURS)
   void serviceReturnsAfterEachFailedOperation(Script script) {
     for (Failure failure : Failure.values()) {
       if (QuietLogs.TRACED_SEED != null) {

@@ -123,6 +123,7 @@ final class NodeCopy {
 
   private void copyDataNode() throws IOException {
     copyStateFiles(directory(Parameters.DN_SYSTEM_DIR), Parameters.DN_SYSTEM_DIR.key());
+
     Path sync = directory(Parameters.DN_SYNC_DIR);
     copyStateFiles(sync, Parameters.DN_SYNC_DIR.key());
     for (String subdirectory : SYNC_STATE) {
@@ -174,9 +175,12 @@ final class NodeCopy {
   /** Copies the small files of a directory, each of which the node replaces atomically. */
   private void copyStateFiles(Path directory, String name) throws IOException {
     // Without sparkplug.current, a restored node knows that it may have missed births.
+    // It may also have other mount points.
     Predicate<String> durable =
         file ->
-            !file.endsWith("lock") && !file.endsWith(".new") && !file.equals("sparkplug.current");
+            !file.endsWith("lock")
+                && !file.endsWith(".new")
+                && !List.of("sparkplug.current", "mount-points").contains(file);
     files.putAll(copier.copyDirectory(directory, name, durable));
   }
 

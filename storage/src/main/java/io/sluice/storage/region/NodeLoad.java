@@ -8,7 +8,8 @@ import java.util.UUID;
 /**
  * What a node stores, for the balancer.
  *
- * @param logBytes the size of each open log's files, including those that have arrived for a copy
+ * @param logBytes the size of the files of each log in which this node takes part, including those
+ *     that have arrived for a copy
  * @param impairedLogs those with a region that does not serve here
  * @param disks those that work
  * @param sizeBytes of these disks together

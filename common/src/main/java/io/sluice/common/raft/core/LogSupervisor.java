@@ -39,6 +39,7 @@ public final class LogSupervisor {
   // For how long each condition has held.
   private long closedMs;
   private long runningMs;
+  private long leaderlessMs;
   private long withoutElectionMs;
   private long notSyncingMs;
   private long notApplyingMs;
@@ -95,10 +96,9 @@ public final class LogSupervisor {
   private void measure(RaftStatus now, boolean impaired, long passedMs) {
     closedMs = now.running() ? 0 : closedMs + passedMs;
     runningMs = now.running() ? runningMs + passedMs : 0;
-    boolean withoutElection =
-        now.member()
-            && now.role() == RaftStatus.Role.LEADERLESS
-            && now.voteRequests() == last.voteRequests();
+    boolean leaderless = now.member() && now.role() == RaftStatus.Role.LEADERLESS;
+    leaderlessMs = leaderless ? leaderlessMs + passedMs : 0;
+    boolean withoutElection = leaderless && now.voteRequests() == last.voteRequests();
     withoutElectionMs = withoutElection ? withoutElectionMs + passedMs : 0;
     boolean notSyncing =
         now.syncedIndex() < now.lastIndex() && now.syncedIndex() == last.syncedIndex();
@@ -113,6 +113,11 @@ public final class LogSupervisor {
   /** Returns whether entries have been waiting for seconds to be synced or applied. */
   public boolean isStalled() {
     return Math.max(notSyncingMs, notApplyingMs) >= STALLED_MS;
+  }
+
+  /** Returns whether this member has heard from no leader for longer than an election takes. */
+  public boolean isLeftOut() {
+    return leaderlessMs >= STALLED_MS;
   }
 
   /** Records that the last action has ended, whether it succeeded or not. */

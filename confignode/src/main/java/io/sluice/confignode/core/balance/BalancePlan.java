@@ -42,6 +42,7 @@ public record BalancePlan(
     var data = new Evening(layout, Evening.Measure.DATA);
     var leads = new Evening(layout, Evening.Measure.LEADS);
     var needed = new NeededMoves(layout, data);
+    needed.redirect(image, load);
     if (scope != Scope.REQUESTED) {
       needed.relieve();
     }
@@ -84,8 +85,8 @@ public record BalancePlan(
     Map<Integer, Integer> steps = new HashMap<>();
     Set<Integer> busyLogs = new HashSet<>();
     for (BalanceStep step : layout.underWay) {
-      busyLogs.add(step.logId());
       if (load.waiting(image, step.logId()).isEmpty()) {
+        busyLogs.add(step.logId());
         nodesOf(image, step).forEach(node -> steps.merge(node, 1, Integer::sum));
       }
     }

@@ -45,7 +45,7 @@ public record BalanceSummary(Status status, String message) {
           Status.OFF, "The balancer starts when all nodes have been upgraded.");
     }
     return as(Status.WAITING, silent(load.known().up(), load).or(() -> waiting))
-        .or(() -> as(Status.BALANCING, when(stepping, plan.blocked().or(plan::uneven).orElse(""))))
+        .or(() -> as(Status.BALANCING, when(stepping, plan.blocked().orElse(""))))
         .or(
             () ->
                 as(

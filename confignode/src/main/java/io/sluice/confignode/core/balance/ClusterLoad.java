@@ -73,10 +73,12 @@ public record ClusterLoad(
   public Optional<String> waiting(ClusterImage image, int logId) {
     RegionChange change = image.databases().changes().get(logId);
     Log log = logs.get(image.databases().regions().get(logId).uuid());
-    if (change != null && change.takesIn() && !nodes.containsKey(change.to())) {
+    if (change == null || !change.takesIn()) {
+      return log.failure();
+    } else if (!nodes.containsKey(change.to())) {
       return Optional.of(
           "DataNode " + change.to() + " does not answer. Start it, or run CANCEL ALL MIGRATIONS.");
-    } else if (change != null && ReplicaSeen.leader(log.seen()).isEmpty()) {
+    } else if (ReplicaSeen.leader(log.seen()).isEmpty()) {
       return Optional.of("The regions have no leader. See SHOW REGIONS.");
     }
     return log.failure();

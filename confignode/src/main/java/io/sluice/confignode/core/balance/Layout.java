@@ -135,7 +135,7 @@ final class Layout {
     /** Whether its step cannot proceed, so that no other one can follow. */
     boolean stuck;
 
-    private boolean led;
+    boolean led;
     private Set<Integer> unconfirmed = Set.of();
     private IntPredicate places = node -> false;
 

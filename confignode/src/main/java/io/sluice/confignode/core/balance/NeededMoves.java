@@ -1,6 +1,7 @@
 package io.sluice.confignode.core.balance;
 
 import io.sluice.common.disk.DiskRoom;
+import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.LogSplit;
 import io.sluice.confignode.core.metadata.NodesImage;
 import io.sluice.confignode.core.metadata.RegionChange;
@@ -46,6 +47,41 @@ final class NeededMoves {
     this.data = data;
   }
 
+  /**
+   * Gives up the needed copies that cannot finish at their destination, if another node has room. A
+   * later plan begins them again.
+   */
+  void redirect(ClusterImage image, ClusterLoad load) {
+    for (Layout.Log log : layout.logs) {
+      RegionChange change = image.databases().changes().get(log.id);
+      if (change != null
+          && change.takesIn()
+          && log.stuck
+          && log.led
+          && !log.pinned
+          && isHopeless(change, load)
+          && layout.nodes.values().stream()
+              .anyMatch(
+                  node -> node.id != change.from() && node.takes(log, log.parts, DiskRoom.LEAST))) {
+        layout.move(log, change.to(), NOBODY);
+      }
+    }
+  }
+
+  /**
+   * A destination that is down keeps its files and is waited for, unless the source is running out
+   * of space.
+   */
+  private boolean isHopeless(RegionChange change, ClusterLoad load) {
+    Layout.Node from = layout.nodes.get(change.from());
+    Layout.Node to = layout.nodes.get(change.to());
+    boolean crowded =
+        from != null && from.disks.stream().anyMatch(disk -> disk.reported.room().isCrowded());
+    return to == null
+        ? crowded && !load.known().up().contains(change.to())
+        : to.takesBytes(0) < 0 && (crowded || from == null || !from.staying);
+  }
+
   /** Moves data off the crowded disks. */
   void relieve() {
     for (Layout.Node node : layout.nodes.values()) {
@@ -60,6 +96,8 @@ final class NeededMoves {
 
   private static Need relief(Layout.Node node, Layout.Disk disk) {
     long bytes = -disk.relieved().roomBeyond(DiskRoom.AMPLE);
+    // On a full disk, a region also counts as damaged if it cannot write a file.
+    boolean full = disk.reported.room().isFull();
     List<Layout.Log> logs =
         node.logs.stream()
             .filter(
@@ -67,7 +105,7 @@ final class NeededMoves {
                     disk.equals(log.disks.get(node.id))
                         && !log.parts.isEmpty()
                         && !log.pinned
-                        && !log.damaged
+                        && (full || !log.damaged)
                         && log.canChange(node.id))
             .sorted(Comparator.comparingLong(log -> Math.abs(log.bytes() - bytes)))
             .toList();
@@ -183,15 +221,22 @@ final class NeededMoves {
         || need.logs().stream().anyMatch(moved);
   }
 
+  /**
+   * A node that has let a disk become full may be unable to use its other disks, so other nodes
+   * then come first.
+   */
   private boolean move(Need need, Layout.Log log, List<Layout.Node> nodes, double share) {
-    for (Layout.Disk disk : need.nearby()) {
-      if (Layout.sum(log.parts, Layout.Part::neededBytes) <= disk.takesBytes(share)) {
-        layout.putOnDisk(log, need.from(), disk);
-        return true;
-      }
-    }
+    Optional<Layout.Disk> nearby =
+        need.nearby().stream()
+            .filter(
+                disk -> Layout.sum(log.parts, Layout.Part::neededBytes) <= disk.takesBytes(share))
+            .findFirst();
     Optional<Layout.Node> to =
         nodes.stream().filter(node -> node.takes(log, log.parts, share)).findFirst();
+    if (nearby.isPresent() && (to.isEmpty() || log.isWritableOn(need.from()))) {
+      layout.putOnDisk(log, need.from(), nearby.get());
+      return true;
+    }
     to.ifPresent(node -> layout.move(log, need.from(), node.id));
     return to.isPresent();
   }

@@ -73,7 +73,7 @@ public sealed interface RemovalCommand extends Command {
         Set<Integer> leaving = new TreeSet<>(region.replicas());
         leaving.removeIf(node -> node != id && !image.nodes().removing().contains(node));
         RegionChange underWay = image.databases().changes().get(region.id());
-        if (underWay != null && places.remove(underWay.to())) {
+        if (underWay != null && (!underWay.takesIn() || places.remove(underWay.to()))) {
           leaving.remove(underWay.from());
         }
         if (leaving.size() > places.size()) {

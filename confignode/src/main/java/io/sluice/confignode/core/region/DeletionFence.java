@@ -1,5 +1,6 @@
 package io.sluice.confignode.core.region;
 
+import io.sluice.confignode.core.metadata.DatabasesImage;
 import io.sluice.confignode.core.metadata.Region;
 import java.util.List;
 import java.util.Set;
@@ -37,5 +38,12 @@ public record DeletionFence(Set<Integer> delivered, Set<Integer> failed, Set<Int
     Set<Integer> outdated = new TreeSet<>(failed);
     outdated.addAll(unanswered);
     return outdated.isEmpty() || regions.stream().allMatch(closed) ? Set.of() : outdated;
+  }
+
+  /** Returns whether a log was dropped, but enough of its replicas remain to accept writes. */
+  public static boolean outlivesItsDrop(Region log, DatabasesImage databases) {
+    return !databases.regions().containsKey(log.id())
+        && 2 * databases.stale().stream().filter(stale -> stale.region().equals(log.uuid())).count()
+            > log.replicas().size();
   }
 }

@@ -5,14 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.confignode.core.command.BalanceCommand;
 import io.sluice.confignode.core.command.DatabaseCommand;
+import io.sluice.confignode.core.command.DropEmptyLogs;
+import io.sluice.confignode.core.command.Images;
 import io.sluice.confignode.core.command.RegionCommand;
+import io.sluice.confignode.core.command.RemovalCommand;
 import io.sluice.confignode.core.metadata.LogSplit;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.core.metadata.Region;
 import io.sluice.confignode.core.metadata.RegionChange;
+import io.sluice.confignode.core.region.DeletionFence;
 import io.sluice.confignode.core.region.SplitSteps;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -263,5 +268,34 @@ class BalancePlanTest {
     cluster.decide(new BalanceCommand.SetReplicationFactor(cluster.databases(), 3));
     cluster.balance(true);
     assertThat(cluster.summary().status()).isEqualTo(BalanceSummary.Status.EVEN);
+  }
+
+  @Test
+  void aNodeCanBeRemovedAtEveryStepOfAMoveAwayFromIt() {
+    standaloneWith(1, GB);
+    cluster.addNodes(1);
+    int log = cluster.regionOf("root.e0").logId();
+    cluster.decide(new RegionCommand.Migrate(log, 1, 2, cluster.running()));
+    while (cluster.image.databases().changes().containsKey(log)) {
+      assertThat(
+              Images.after(cluster.image, new RemovalCommand.RemoveDataNode(1, cluster.running()))
+                  .nodes()
+                  .removing())
+          .containsExactly(1);
+      cluster.decide(new RegionCommand.Advance(cluster.image.databases().changes().get(log)));
+    }
+  }
+
+  @Test
+  void aDroppedLogAcceptsWritesUntilItsReplicasAreDeleted() {
+    standaloneWith(1, GB);
+    cluster.addNodes(1);
+    Region log = cluster.image.databases().logOf(cluster.regionOf("root.e0"));
+    cluster.decide(new RemovalCommand.RemoveDataNode(1, cluster.running()));
+    cluster.decide(new DatabaseCommand.DeleteDatabases(cluster.databases()));
+    cluster.decide(new DropEmptyLogs(Set.of()));
+    assertThat(DeletionFence.outlivesItsDrop(log, cluster.image.databases())).isTrue();
+    cluster.complete();
+    assertThat(DeletionFence.outlivesItsDrop(log, cluster.image.databases())).isFalse();
   }
 }

@@ -264,7 +264,7 @@ public class FakeConfigNode implements ConfigNodeService.Iface {
 
   @Override
   public IdentityResp identify() {
-    throw new UnsupportedOperationException();
+    return new IdentityResp(new Status(StatusCode.SUCCESS, ""), catalog.getClusterId(), 0, 1);
   }
 
   @Override

@@ -100,10 +100,14 @@ class RegionRoutesTest {
   void anEntryGoesToTheNodeThatHoldsTheRegion() {
     LogEntry entry = new LogEntry.DeleteSeries(List.of(PathPattern.parse("root.v.**")));
     assertThat(toRemote().propose(entry).join()).isEqualTo(new ApplyResult.Applied(1));
-    assertThat(remote.entries).containsExactly(entry);
+    assertThat(remote.entries)
+        .usingRecursiveFieldByFieldElementComparatorIgnoringFields("effect")
+        .containsExactly(entry);
     assertThat(here.routes.to(local.id).propose(entry).join())
         .isEqualTo(new ApplyResult.Applied(1));
-    assertThat(local.entries).containsExactly(entry);
+    assertThat(local.entries)
+        .usingRecursiveFieldByFieldElementComparatorIgnoringFields("effect")
+        .containsExactly(entry);
     assertThat(toRemote().flush().join()).isEqualTo(new ApplyResult.Applied(2));
   }
 

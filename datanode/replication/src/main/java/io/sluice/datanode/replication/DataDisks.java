@@ -38,11 +38,12 @@ final class DataDisks {
   }
 
   /** Opens the directories. Those that fail are left out until a restart, unless all of them do. */
-  void open() throws IOException {
+  void open(MountPoints mounts) throws IOException {
     var used = new UsedDirectories(roots);
     for (DataDisk disk : List.copyOf(disks)) {
       try {
         used.requirePresent(disk.root());
+        mounts.requireMounted(disk.root());
         disk.open();
       } catch (IOException e) {
         if (e instanceof RegionRefusedException || disks.size() == 1) {
@@ -57,6 +58,7 @@ final class DataDisks {
     }
     used.record(disks.stream().map(DataDisk::root).toList());
     usable = List.copyOf(disks);
+    mounts.record(disks.stream().map(DataDisk::root).toList(), missing());
   }
 
   List<DataDisk> all() {

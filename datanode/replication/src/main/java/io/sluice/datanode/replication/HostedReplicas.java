@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -144,13 +145,15 @@ final class HostedReplicas {
     return Optional.ofNullable(found);
   }
 
-  NodeLoad load() {
+  NodeLoad load(Predicate<UUID> takesPart) {
     Map<UUID, RegionFigures> figures = new HashMap<>();
     regions().forEach(region -> figures.put(region.id(), region.figures()));
     Map<UUID, Long> logBytes = new HashMap<>();
     Set<UUID> impaired = new HashSet<>();
     for (ReplicatedLog log : running()) {
-      logBytes.put(log.id(), log.fileBytes());
+      if (takesPart.test(log.id())) {
+        logBytes.put(log.id(), log.fileBytes());
+      }
       if (!log.impairedRegions().isEmpty()) {
         impaired.add(log.id());
       }

@@ -289,7 +289,7 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
    * Opens every log in the folder, without waiting for its replay. After a failure, close the host.
    */
   public void start() throws IOException {
-    disks.open();
+    disks.open(new MountPoints(options.incarnations().resolveSibling("mount-points")));
     machine.raft().start();
     HostRuntime runtime = machine.runtime();
     runtime.repeat(TICK_MS, ticks::run);
@@ -451,7 +451,7 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
 
   @Override
   public NodeLoad load() {
-    return replicas.load();
+    return replicas.load(log -> unservedRegions(log) != NO_REPLICA);
   }
 
   @Override

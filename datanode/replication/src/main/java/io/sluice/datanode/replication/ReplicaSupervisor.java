@@ -37,7 +37,6 @@ final class ReplicaSupervisor {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaSupervisor.class);
 
   private static final long HAND_OVER_ALL_MS_MAX = 5_000;
-  private static final String CUT_OFF = "the other DataNodes cannot connect to its node";
 
   private final HostedReplicas replicas;
   private final ReplicaLifecycle lifecycle;
@@ -100,7 +99,7 @@ final class ReplicaSupervisor {
       synchronized (supervised) {
         supervised.unservedRegions =
             status.running()
-                ? assess(log.get(), full || log.get().isDiskFull(), supervised.core.isStalled())
+                ? assess(log.get(), full || log.get().isDiskFull(), supervised.core)
                 : ALL_REGIONS;
         action =
             supervised.core.observe(status, supervised.unservedRegions > 0 && !stopping, nowMs);
@@ -118,11 +117,11 @@ final class ReplicaSupervisor {
   }
 
   /** Reports the log's impairment, and returns how many of its regions are affected. */
-  private int assess(ReplicatedLog log, boolean diskFull, boolean stalled) {
-    Optional<String> ofAll = impairmentOfAll(log, diskFull, stalled);
+  private int assess(ReplicatedLog log, boolean diskFull, LogSupervisor core) {
+    Optional<String> ofAll = impairmentOfAll(log, diskFull, core);
     if (ofAll.isPresent()) {
       log.reportImpairment(ofAll.get());
-      return ALL_REGIONS;
+      return core.isLeftOut() ? LocalRegions.NO_REPLICA : ALL_REGIONS;
     }
     Map<UUID, String> impaired = log.impairedRegions();
     log.reportImpairment(
@@ -133,15 +132,18 @@ final class ReplicaSupervisor {
     return impaired.size();
   }
 
-  private Optional<String> impairmentOfAll(ReplicatedLog log, boolean diskFull, boolean stalled) {
+  private Optional<String> impairmentOfAll(
+      ReplicatedLog log, boolean diskFull, LogSupervisor core) {
     if (diskFull) {
       return Optional.of("its disk is nearly full");
-    } else if (stalled) {
+    } else if (core.isStalled()) {
       return Optional.of("its log has not advanced for seconds");
     } else if (stopping) {
       return Optional.of("its node is stopping");
+    } else if (inbound.isCutOffFrom(log.others())) {
+      return Optional.of("the other DataNodes cannot connect to its node");
     }
-    return inbound.isCutOffFrom(log.others()) ? Optional.of(CUT_OFF) : Optional.empty();
+    return core.isLeftOut() ? Optional.of("it hears from no leader") : Optional.empty();
   }
 
   /** See {@link RegionHost#unreadiness}. */

@@ -1,6 +1,7 @@
 package io.sluice.datanode.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.common.file.DurableFiles;
 import java.io.IOException;
@@ -18,7 +19,7 @@ class DataDisksTest {
   private List<String> open(String... names) throws IOException {
     var disks = new DataDisks(Stream.of(names).map(home::resolve).toList(), 1_024);
     try {
-      disks.open();
+      disks.open(new MountPoints(home.resolve("mounts")));
       return disks.all().stream().map(disk -> home.relativize(disk.root()).toString()).toList();
     } finally {
       disks.close();
@@ -48,7 +49,7 @@ class DataDisksTest {
   @Test
   void nothingIsWrittenBelowAnEmptyMountPoint() throws IOException {
     var disks = new DataDisks(List.of(home.resolve("one"), home.resolve("two")), 1_024);
-    disks.open();
+    disks.open(new MountPoints(home.resolve("mounts")));
     UUID log = new UUID(1, 1);
     disks.place(log, disks.all().get(0));
     Files.move(home.resolve("one"), home.resolve("unmounted"));
@@ -61,5 +62,16 @@ class DataDisksTest {
     assertThat(disks.forCopy().root()).isEqualTo(home.resolve("two"));
     assertThat(home.resolve("one")).isEmptyDirectory();
     disks.close();
+  }
+
+  @Test
+  void aFormerMountPointIsUsedOnlyOnRequest() throws IOException {
+    Files.writeString(
+        home.resolve("mounts"), Files.createDirectory(home.resolve("one")).toString());
+    assertThat(open("one", "two")).containsExactly("two");
+    assertThatThrownBy(() -> open("one")).hasMessageContaining("no disk is mounted");
+
+    Files.createDirectory(home.resolve("one/regions"));
+    assertThat(open("one")).containsExactly("one");
   }
 }

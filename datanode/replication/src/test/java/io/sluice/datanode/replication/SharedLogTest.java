@@ -320,7 +320,7 @@ class SharedLogTest extends SharedLogFixture {
     UUID region = regions.get(0);
     assertThat(groups.leading(region).propose(stageAtLeader(region)).get())
         .isInstanceOf(Applied.class);
-    peers.mute.addAll(List.of(1, 2));
+    peers.mute.add(1);
     cluster.startNode(2).host.join(log, "");
     cluster.node(1).host.changeMembers(log, groups.members(1, 2));
     groups.handOverLog(log, 2);

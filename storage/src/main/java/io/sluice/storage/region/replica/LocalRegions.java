@@ -53,7 +53,8 @@ public interface LocalRegions {
 
   /**
    * Returns how many regions of a log this node could not serve as its leader: {@link #NO_REPLICA}
-   * if the log is not open here, and one less if it is open but could serve none.
+   * if the log is not open here or hears from no leader, or if the node is stopping; one less if it
+   * takes part but could serve none.
    */
   int unservedRegions(UUID log);
 

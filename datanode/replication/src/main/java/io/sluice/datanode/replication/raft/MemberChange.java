@@ -105,7 +105,11 @@ public final class MemberChange {
     if (contains(raft.members(), toNode) && isAbsent(toNode)) {
       throw new StatusException(
           StatusCode.INTERNAL_ERROR,
-          "DataNode " + toNode + " does not respond or is stopping, so it cannot lead log " + id);
+          "DataNode "
+              + toNode
+              + " cannot lead log "
+              + id
+              + ", because it is stopping, does not respond or has not caught up");
     }
     try {
       raft.transferLeader(toNode);

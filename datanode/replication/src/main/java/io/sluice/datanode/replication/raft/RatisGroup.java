@@ -13,6 +13,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -29,6 +30,7 @@ import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.protocol.exceptions.LeaderSteppingDownException;
 import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -54,6 +56,9 @@ final class RatisGroup implements RaftGroup {
 
   /** Whether its next instance needs a large buffer for an entry that it could not write. */
   private volatile boolean needsLargeBuffer;
+
+  /** The members of the changes that Ratis has not answered yet. */
+  private final List<List<RaftPeer>> requested = new CopyOnWriteArrayList<>();
 
   RatisGroup(UUID id, Path folder, RaftGroupServer node) {
     this.folder = folder;
@@ -246,7 +251,8 @@ final class RatisGroup implements RaftGroup {
 
   /**
    * Ratis can keep the appender of a member that has left, and then rejects every change for as
-   * long as this leader leads. The leader therefore begins a new term.
+   * long as this leader leads. It also has no way to give up a newcomer that answers but never
+   * catches up. In both cases, the leader begins a new term.
    */
   @Override
   public void setMembers(List<RegionMember> wanted) throws IOException {
@@ -256,18 +262,33 @@ final class RatisGroup implements RaftGroup {
           .heard(PeerNames.id(member.nodeId()), new HostPort(member.host(), member.raftPort()));
     }
     List<RaftPeer> peers = wanted.stream().map(PeerNames::peer).toList();
+    RaftConfiguration present = division().getRaftConf();
+    if (requested.stream()
+        .flatMap(List::stream)
+        .anyMatch(peer -> !peers.contains(peer) && present.getPeer(peer.getId()) == null)) {
+      LOG.info("Log {}: a new replica is given up, so a new term begins", id);
+      throw stepDown();
+    }
+    requested.add(peers);
     try {
       check(
           server.setConfiguration(
               new SetConfigurationRequest(client, server.getId(), groupId, nextCall(), peers)));
     } catch (IllegalStateException e) {
       LOG.warn("Log {}: Raft rejects a change of members, so a new term begins", id, e);
-      check(
-          server.transferLeadership(
-              new TransferLeadershipRequest(
-                  client, server.getId(), groupId, nextCall(), null, STEP_DOWN_MS_MAX)));
-      throw new LeaderSteppingDownException("region " + id + " begins a new term");
+      throw stepDown();
+    } finally {
+      requested.remove(peers);
     }
+  }
+
+  private LeaderSteppingDownException stepDown() throws IOException {
+    requested.clear();
+    check(
+        server.transferLeadership(
+            new TransferLeadershipRequest(
+                client, server.getId(), groupId, nextCall(), null, STEP_DOWN_MS_MAX)));
+    return new LeaderSteppingDownException("region " + id + " begins a new term");
   }
 
   @Override
