@@ -21,14 +21,14 @@ import java.util.stream.Collectors;
  *
  * @param bytesPerSecondMax the rate limit of copies; 0 for none
  */
-record BalanceReport(
-    ClusterImage image, LoadSurvey survey, ClusterLoad load, long bytesPerSecondMax, long nowMs) {
+record BalanceReport(LoadSurvey survey, ClusterLoad load, long bytesPerSecondMax, long nowMs) {
   /** Assumed for a copy without a limit, until one has made progress. */
   private static final long USUAL_BYTES_PER_SECOND = 100_000_000;
 
   private static final long STEP_SECONDS = 3;
 
   List<BalanceRow> rows(boolean enabled) {
+    ClusterImage image = survey.image();
     BalancePlan plan =
         BalancePlan.of(image, load, enabled ? BalancePlan.Scope.ALL : BalancePlan.Scope.REQUESTED);
     List<BalanceRow> rows = new ArrayList<>();
@@ -55,6 +55,7 @@ record BalanceReport(
   }
 
   private BalanceRow running(BalanceStep step) {
+    ClusterImage image = survey.image();
     Region log = image.databases().regions().get(step.logId());
     RegionChange change = image.databases().changes().get(log.id());
     Optional<String> waiting = load.waiting(image, log.id());

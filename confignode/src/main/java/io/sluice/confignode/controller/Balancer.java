@@ -156,8 +156,7 @@ public final class Balancer {
     long limit =
         Long.parseLong(
             settings.get().getOrDefault(Parameters.MIGRATION_BYTES_PER_SECOND.key(), "0"));
-    return new BalanceReport(
-            image, survey, survey.load(log -> failure(image, log)), limit, clock.nowMs())
+    return new BalanceReport(survey, survey.load(log -> failure(image, log)), limit, clock.nowMs())
         .rows(isEnabled(image));
   }
 }

@@ -118,7 +118,7 @@ public final class NodeHealth {
   }
 
   /** Returns the schema memory of all nodes and logs, as reported last. */
-  SchemaRoom schemaRoom() {
+  private SchemaRoom schemaRoom() {
     Map<Integer, Long> freeBytes = new HashMap<>();
     Map<UUID, Long> logBytes = new HashMap<>();
     answers.forEach(
@@ -195,7 +195,7 @@ public final class NodeHealth {
   }
 
   /** Those of {@code nodes} that can hold regions in shared logs. */
-  public Set<Integer> sharing(Collection<Integer> nodes) {
+  private Set<Integer> sharing(Collection<Integer> nodes) {
     return nodes.stream()
         .filter(node -> answers.containsKey(node) && answers.get(node).sharedLogs())
         .collect(Collectors.toSet());

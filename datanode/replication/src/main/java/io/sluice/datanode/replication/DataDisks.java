@@ -25,7 +25,7 @@ final class DataDisks {
 
   private final List<DataDisk> disks = new CopyOnWriteArrayList<>();
   private final List<Path> roots;
-  private final boolean several;
+
   private final Map<UUID, DataDisk> places = new ConcurrentHashMap<>();
   private volatile double freeFractionMin;
   private volatile long promisedBytes;
@@ -34,7 +34,6 @@ final class DataDisks {
   DataDisks(List<Path> roots, int reserveBytes) {
     roots.forEach(root -> disks.add(new DataDisk(root, reserveBytes)));
     this.roots = roots;
-    this.several = roots.size() > 1;
   }
 
   /** Opens the directories. Those that fail are left out until a restart, unless all of them do. */
@@ -79,7 +78,7 @@ final class DataDisks {
 
   /** Returns whether more than one directory is configured. */
   boolean areSeveral() {
-    return several;
+    return roots.size() > 1;
   }
 
   /** Returns the disk of a log; for an unknown one, the first disk. */
@@ -106,7 +105,7 @@ final class DataDisks {
   }
 
   private Map<DataDisk, DiskPlan.Space> working() {
-    return spaces(disks.stream().filter(disk -> several && disk.works()).toList());
+    return spaces(disks.stream().filter(disk -> areSeveral() && disk.works()).toList());
   }
 
   private int logCount(DataDisk disk) {
@@ -115,7 +114,7 @@ final class DataDisks {
 
   /** Returns whether a disk has failed while another one works. Blocks. */
   boolean hasReplacement(DataDisk disk) {
-    return several && !disk.works() && disks.stream().anyMatch(DataDisk::works);
+    return areSeveral() && !disk.works() && disks.stream().anyMatch(DataDisk::works);
   }
 
   /** Work on the files of a disk. */
@@ -196,7 +195,7 @@ final class DataDisks {
     usable = disks.stream().filter(DataDisk::isUsable).toList();
     for (DataDisk disk : usable) {
       disk.reserve().adjust();
-      boolean full = several && space(disk).roomBytes() < 0;
+      boolean full = areSeveral() && space(disk).roomBytes() < 0;
       if (full != disk.isFull()) {
         LOG.warn(
             "The disk of {} {}",

@@ -50,7 +50,7 @@ record LostRegions(
     if (reason != null) {
       // A new replica would not open on a full or failing disk either.
       if (!disks.hasReplacement(disks.of(log.id()))) {
-        disks.of(log.id()).reserve().probe();
+        disks.of(log.id()).probe();
       }
 
       lifecycle.reportFailed(log.id(), "region " + there.get() + ": " + reason);
