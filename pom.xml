@@ -18,6 +18,7 @@
     <module>sync-receiver</module>
     <module>datanode</module>
     <module>maintenance</module>
+    <module>backup-s3</module>
     <module>cli</module>
     <module>cluster-tools</module>
     <module>docker</module>

@@ -10,7 +10,8 @@
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-confignode</artifactId></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-datanode</artifactId></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-maintenance</artifactId></dependency>
-    <!-- Only for the order of the build: its own libraries are laid out apart. -->
+    <!-- Only for the order of the build: their libraries are laid out apart. -->
+    <dependency><groupId>io.sluice</groupId><artifactId>sluice-backup-s3</artifactId><version>${project.version}</version><scope>provided</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-cluster-tools</artifactId><scope>provided</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
   </dependencies>
   <build>
@@ -78,6 +79,8 @@
               <overwrite>true</overwrite>
               <resources>
                 <resource><directory>${project.basedir}/../cluster-tools/target/lib</directory><targetPath>lib/cli</targetPath></resource>
+                <resource><directory>${project.basedir}/../backup-s3/target/lib</directory><targetPath>lib/cloud</targetPath></resource>
+                <resource><directory>${project.basedir}/../backup-s3/target/licenses</directory><targetPath>licenses</targetPath></resource>
                 <resource><directory>${project.basedir}/../conf</directory><targetPath>conf</targetPath></resource>
                 <resource><directory>${project.basedir}/../cluster-tools/target/licenses</directory><targetPath>licenses</targetPath></resource>
                 <resource><directory>${project.basedir}/..</directory><includes><include>sluice</include><include>LICENSE</include><include>NOTICE</include><include>README.md</include><include>CHANGELOG.md</include><include>CONTRIBUTING.md</include></includes></resource>
@@ -103,10 +106,16 @@
                 <loadproperties srcFile="${project.basedir}/../datanode/engine/target/classes/io/sluice/datanode/version.properties" prefix="about."/>
                 <echo file="${project.build.directory}/dist/VERSION" message="${about.version} (${about.build})${line.separator}"/>
                 <tar destfile="${archive}" compression="gzip" longfile="posix">
-                  <tarfileset dir="${project.build.directory}/dist" prefix="${release}" excludes="sluice,lib/.built,lib/*.jsa"/>
+                  <tarfileset dir="${project.build.directory}/dist" prefix="${release}" excludes="sluice,lib/.built,lib/*.jsa,lib/cloud/**"/>
                   <tarfileset dir="${project.build.directory}/dist" prefix="${release}" includes="sluice" filemode="755"/>
                 </tar>
                 <checksum file="${archive}" algorithm="SHA-256" fileext=".sha256" pattern="{0}  {1}" forceoverwrite="true"/>
+                <!-- It has its own directory, so that a pattern such as sluice-*.tar.gz still matches one file. -->
+                <property name="addition" value="${project.build.directory}/cloud/sluice-cloud-${project.version}.tar.gz"/>
+                <tar destfile="${addition}" compression="gzip" longfile="posix">
+                  <tarfileset dir="${project.build.directory}/dist" prefix="${release}" includes="lib/cloud/**"/>
+                </tar>
+                <checksum file="${addition}" algorithm="SHA-256" fileext=".sha256" pattern="{0}  {1}" forceoverwrite="true"/>
                 <copy file="${project.basedir}/debian/sluice@.service" tofile="${project.build.directory}/sluice.service" overwrite="true">
                   <filterchain><replacestring from="%i" to="standalone"/></filterchain>
                 </copy>
@@ -150,6 +159,7 @@
                 <data>
                   <type>directory</type><src>${project.build.directory}/dist</src>
                   <includes>VERSION,lib/**/*.jar,conf/*.properties,conf/logback.xml</includes>
+                  <excludes>lib/cloud/**</excludes>
                   <mapper><type>perm</type><prefix>/usr/lib/sluice</prefix></mapper>
                 </data>
                 <data>
@@ -174,6 +184,25 @@
                   <type>directory</type><src>${project.build.directory}/dist</src>
                   <includes>*.md,LICENSE,NOTICE,docs/**,licenses/**,monitoring/**</includes>
                   <mapper><type>perm</type><prefix>/usr/share/doc/sluice</prefix></mapper>
+                </data>
+              </dataSet>
+            </configuration>
+          </execution>
+          <execution>
+            <id>debian-cloud-package</id>
+            <phase>package</phase>
+            <goals><goal>jdeb</goal></goals>
+            <configuration>
+              <skipPOMs>false</skipPOMs>
+              <attach>false</attach>
+              <compression>none</compression>
+              <deb>${project.build.directory}/cloud/sluice-cloud_${project.version}_all.deb</deb>
+              <controlDir>${project.basedir}/debian/cloud-control</controlDir>
+              <dataSet>
+                <data>
+                  <type>directory</type><src>${project.build.directory}/dist</src>
+                  <includes>lib/cloud/*.jar</includes>
+                  <mapper><type>perm</type><prefix>/usr/lib/sluice</prefix></mapper>
                 </data>
               </dataSet>
             </configuration>

@@ -303,3 +303,15 @@ tests:
             exp_annotations:
               summary: Edge site09 has the problem CLOCK.
               description: SHOW PROBLEMS gives the cause and the remedy.
+  - interval: 1m
+    input_series:
+      - {series: 'sluice_problem{cluster="c",code="BACKUP_FAILED",severity="critical",kind="cluster",name="c",silenced="false"}', values: _x10 1x300}
+    alert_rule_test:
+      - {alertname: SluiceBackupFailed, eval_time: 14m, exp_alerts: []}
+      - alertname: SluiceBackupFailed
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: c, code: BACKUP_FAILED}
+            exp_annotations:
+              summary: The scheduled backups report BACKUP_FAILED.
+              description: SHOW BACKUP gives the cause.

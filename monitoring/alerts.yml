@@ -110,6 +110,13 @@ groups:
         annotations:
           summary: Node {{ $labels.instance }} has a problem of kind {{ $labels.kind }}.
           description: SHOW CONTINUOUS QUERIES or the node's log gives the cause.
+      - alert: SluiceBackupFailed
+        expr: max by (cluster, code) (sluice_problem{kind!="edge",code=~"BACKUP_FAILED|BACKUP_DAMAGED",silenced="false"}) > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: The scheduled backups report {{ $labels.code }}.
+          description: SHOW BACKUP gives the cause.
       - alert: SluiceBackupOverdue
         expr: max by (cluster, name) (sluice_problem{code="BACKUP_OVERDUE",silenced="false"}) > 0
         for: 5m

@@ -177,6 +177,13 @@ struct ReceivedSettingInfo {
   2: required string managedSelection
 }
 
+/** What receivers tell their senders about scheduled backups. The history is empty without a schedule. */
+struct BackupRoundsInfo {
+  1: required string history
+  2: required i64 begun
+  3: required i64 completed
+}
+
 /** What every DataNode caches: where everything is, and who may log in. Any change raises version. */
 struct Catalog {
   1: required i64 version
@@ -215,6 +222,7 @@ struct Catalog {
   /** What receivers have set here, and the TTL rules among that. Since 0.5.0; absent: nothing. */
   60: optional list<ReceivedSettingInfo> received
   61: optional map<string, i64> receivedTtlRules
+  62: optional BackupRoundsInfo backups
 }
 
 /** What is to be done to a catalog so that it is a later one. A whole list that is absent stays as it is. */
@@ -244,6 +252,7 @@ struct CatalogChange {
   30: optional map<string, string> revoked
   60: optional list<ReceivedSettingInfo> received
   61: optional map<string, i64> receivedTtlRules
+  62: optional BackupRoundsInfo backups
 }
 
 /** At most one of catalog and change is there; neither when the caller's version is the current one. */
@@ -946,6 +955,42 @@ struct NodeLoadResp {
   10: optional map<string, i64> memtableBytes
 }
 
+/** What a backup copies of a home directory. */
+enum BackupPart {
+  HOME = 1,
+  DATA_NODE = 2,
+  CONFIG_NODE = 3
+}
+
+struct BackupJob {
+  1: required string history
+  /** A random number that the jobs of one backup share. */
+  2: required i64 attempt
+  3: required BackupPart part
+}
+
+/** A success without a number means that the job is still running. */
+struct BackupJobResp {
+  1: required Status status
+  /** Of the backup that the job has completed, or 0. */
+  2: optional i32 number
+  3: optional i64 sizeBytes
+  4: optional i64 uploadedBytes
+  5: optional string damage
+}
+
+/** The row of SHOW BACKUP. */
+struct BackupStatusResp {
+  1: required Status status
+  2: optional string state
+  3: optional string target
+  4: optional string message
+  5: optional i32 number
+  6: optional i64 startedAtMs
+  7: optional i64 sizeBytes
+  8: optional i64 uploadedBytes
+}
+
 /** A row of SHOW BALANCER. */
 struct BalanceRow {
   1: required string action
@@ -1080,6 +1125,11 @@ service ConfigNodeService {
   Status unpinRegions(1: list<i32> regions)
   Status setReplicationFactor(1: list<string> databases, 2: i32 factor)
   BalancerResp getBalancer()
+
+  Status startBackup()
+  BackupStatusResp getBackupStatus()
+  /** Starts a job unless this node knows it, and waits briefly for its end. Since 0.5.0. */
+  BackupJobResp runBackupJob(1: BackupJob job)
 
   Status createPipeSink(1: CreatePipeSinkReq req)
   Status dropPipeSink(1: string name)
@@ -1713,6 +1763,8 @@ service DataNodeService {
   /** Creates this node's replica of the new log from the regions that have left. */
   Status createSplitLog(1: LogSplitReq req)
   NodeLoadResp nodeLoad()
+  /** Starts a job unless this node knows it, and waits briefly for its end. Since 0.5.0. */
+  BackupJobResp runBackupJob(1: BackupJob job)
   /**
    * At the region's leader (elsewhere code 1192): its database is dropped, and pipes have still to ship it. Answered
    * once the region's log says so. Repeatable; says which pipes are through.

@@ -3,8 +3,10 @@ package io.sluice.confignode;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.common.rpc.NodeStatus;
+import io.sluice.common.time.WallClock;
 import io.sluice.confignode.controller.LeaderTasks;
 import io.sluice.confignode.controller.NodeHealth;
+import io.sluice.confignode.core.metadata.BackupsImage;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.Pipe;
 import io.sluice.confignode.raft.MetadataGroup;
@@ -25,6 +27,10 @@ final class ConfigNodeMeters {
         .register(registry);
     Gauge.builder("sluice.cluster.feature.level", () -> group.image().featureLevel())
         .description("the cluster feature level")
+        .register(registry);
+    Gauge.builder(
+            "sluice.cluster.backup.age.seconds", () -> backupAgeSeconds(group.image().backups()))
+        .description("since the last complete scheduled backup began")
         .register(registry);
     Gauge.builder("sluice.pipe.busy", () -> leading.duties().map(LeaderTasks::pipesBusy).orElse(0))
         .description("pipes with a statement under way or waiting; 0 on those that do not lead")
@@ -78,5 +84,11 @@ final class ConfigNodeMeters {
     return group.image().pipes().pipes().values().stream()
         .filter(pipe -> pipe.status() == status)
         .count();
+  }
+
+  private static double backupAgeSeconds(BackupsImage backups) {
+    return backups.isScheduled()
+        ? (WallClock.SYSTEM.nowMs() - backups.unprotectedSinceMs()) / 1e3
+        : Double.NaN;
   }
 }

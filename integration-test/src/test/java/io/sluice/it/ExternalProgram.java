@@ -21,7 +21,9 @@ public enum ExternalProgram {
   MOSQUITTO_PUB("mosquitto-clients"),
   PROMETHEUS("prometheus"),
   PROMETHEUS_ALERTMANAGER("prometheus-alertmanager"),
-  TINYPROXY("tinyproxy-bin");
+  TINYPROXY("tinyproxy-bin"),
+  /** Debian does not have it, but conda-forge does. */
+  WEED("seaweedfs");
 
   private final String debianPackage;
 

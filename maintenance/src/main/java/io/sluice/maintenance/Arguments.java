@@ -1,5 +1,6 @@
 package io.sluice.maintenance;
 
+import io.sluice.common.config.BackupParameters;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -8,9 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 
 /** The options of a command, each given as {@code --name value} or {@code --name=value}. */
 final class Arguments {
+  /** These options have no value. */
+  private static final Set<String> FLAGS = Set.of("--init", "--take-over", "--closed", "--quick");
+
   private final Map<String, String> values = new HashMap<>();
 
   /** The operator has made a mistake on the command line. */
@@ -27,6 +32,13 @@ final class Arguments {
       if (!List.of(allowed).contains(option[0])) {
         throw new UsageException("unknown argument " + option[0]);
       }
+      if (FLAGS.contains(option[0])) {
+        if (option.length == 2) {
+          throw new UsageException(option[0] + " takes no value");
+        }
+        values.put(option[0], "");
+        continue;
+      }
       String value = option.length == 2 ? option[1] : rest.poll();
       if (value == null || value.isEmpty()) {
         throw new UsageException(option[0] + " requires a value");
@@ -41,8 +53,25 @@ final class Arguments {
         .map(path -> Path.of(path).toAbsolutePath().normalize());
   }
 
-  Path requiredPath(String name) throws UsageException {
-    return path(name).orElseThrow(() -> new UsageException(name + " DIR is required"));
+  boolean has(String name) {
+    return values.containsKey(name);
+  }
+
+  String required(String name) throws UsageException {
+    if (!has(name)) {
+      throw new UsageException(name + " is required");
+    }
+    return values.get(name);
+  }
+
+  /** Returns a directory or a bucket. */
+  String location(String name) throws UsageException {
+    String text = required(name);
+    try {
+      return text.contains(":/") ? BackupParameters.TARGET.type().parse(text) : text;
+    } catch (IllegalArgumentException e) {
+      throw new UsageException(name + ": " + e.getMessage());
+    }
   }
 
   OptionalInt number(String name, int min) throws UsageException {

@@ -1,20 +1,33 @@
 package io.sluice.maintenance;
 
+import io.sluice.common.backup.BackupJobs;
+import io.sluice.common.config.BackupParameters;
 import io.sluice.common.file.FileTrouble;
+import io.sluice.common.rpc.BackupPart;
 import io.sluice.common.time.WallClock;
 import io.sluice.maintenance.Arguments.UsageException;
 import io.sluice.maintenance.backup.Backup;
+import io.sluice.maintenance.backup.TargetCommands;
 import io.sluice.maintenance.checksum.RegionChecksums;
 import io.sluice.maintenance.home.NodeHome;
 import io.sluice.maintenance.identity.NewIdentity;
+import io.sluice.maintenance.objects.ObjectStore;
+import io.sluice.maintenance.repository.BackupKey;
+import io.sluice.maintenance.repository.Repository;
+import io.sluice.maintenance.repository.RepositoryReader;
 import io.sluice.maintenance.restore.BackupCheck;
 import io.sluice.maintenance.restore.Restore;
+import io.sluice.maintenance.store.BackupDirectory;
+import io.sluice.maintenance.store.BackupSource;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * The entry point of the maintenance commands.
@@ -37,13 +50,25 @@ public record Maintenance(
   public int run(String command, List<String> words) {
     try {
       switch (command) {
-        case "backup" -> backup(new Arguments(words, "--home", "--conf", "--to", "--keep"));
-        case "check-backup" ->
-            BackupCheck.run(new Arguments(words, "--from").requiredPath("--from"), out);
+        case "backup" ->
+            backup(
+                new Arguments(
+                    words, "--home", "--conf", "--to", "--keep", "--init", "--take-over"));
+        case "backup-job" ->
+            backupJob(new Arguments(words, "--home", "--conf", "--part", "--history", "--attempt"));
+        case "check-backup" -> check(new Arguments(words, "--from", "--key-file", "--quick"));
         case "restore" ->
             restore(
                 new Arguments(
-                    words, "--home", "--conf", "--from", "--backup", "--node", "--previous"));
+                    words,
+                    "--home",
+                    "--conf",
+                    "--from",
+                    "--backup",
+                    "--node",
+                    "--previous",
+                    "--key-file",
+                    "--closed"));
         case "checksums" ->
             RegionChecksums.run(node(new Arguments(words, "--home", "--conf")), out);
         case "new-identity" -> NewIdentity.run(node(new Arguments(words, "--home", "--conf")), out);
@@ -60,30 +85,104 @@ public record Maintenance(
   }
 
   private void backup(Arguments arguments) throws UsageException, IOException {
-    Path directory = arguments.requiredPath("--to");
-    int keep = arguments.number("--keep", 1).orElse(Integer.MAX_VALUE);
-    Backup.run(node(arguments), directory, keep, WallClock.SYSTEM, out);
+    if (Stream.of("--to", "--init", "--take-over").filter(arguments::has).count() > 1
+        || (arguments.has("--keep") && !arguments.has("--to"))) {
+      throw new UsageException("give only one of --init, --take-over and --to DIR [--keep N]");
+    }
+    if (arguments.has("--to")) {
+      if (ObjectStore.isBucket(arguments.location("--to"))) {
+        throw new UsageException(
+            "--to requires a directory. For a bucket, set backup_target and omit --to");
+      }
+      int keep = arguments.number("--keep", 1).orElse(Integer.MAX_VALUE);
+      Backup.run(
+          node(arguments), arguments.path("--to").orElseThrow(), keep, WallClock.SYSTEM, out);
+    } else if (arguments.has("--init")) {
+      target(arguments).init();
+    } else if (arguments.has("--take-over")) {
+      target(arguments).takeOver(node(arguments));
+    } else if (target(arguments).settings().get(BackupParameters.TARGET).isEmpty()) {
+      throw new UsageException("--to DIR is required unless backup_target is set");
+    } else {
+      target(arguments).backUpNow(node(arguments));
+    }
+  }
+
+  private void backupJob(Arguments arguments) throws UsageException, IOException {
+    BackupJobs.endWithNode();
+    target(arguments)
+        .runJob(
+            node(arguments),
+            BackupPart.valueOf(arguments.required("--part")),
+            UUID.fromString(arguments.required("--history")),
+            Long.parseLong(arguments.required("--attempt")));
+  }
+
+  private void check(Arguments arguments) throws UsageException, IOException {
+    try (BackupSource source = source(arguments, key(arguments))) {
+      BackupCheck.run(source, arguments.has("--quick"), out);
+    }
   }
 
   private void restore(Arguments arguments) throws UsageException, IOException {
-    Path home = arguments.path("--home").orElse(installation);
-    Restore.run(
+    Path home = home(arguments);
+    var request =
         new Restore.Request(
-            arguments.requiredPath("--from"),
             home,
             arguments.path("--conf").orElse(home.resolve("conf")),
             arguments.number("--backup", 1),
             arguments.number("--node", 0),
             arguments.path("--previous"),
-            environment),
-        out);
+            key(arguments),
+            arguments.has("--closed"),
+            environment);
+    try (BackupSource source = source(arguments, request.key())) {
+      Restore.run(source, request, out);
+    }
   }
 
-  /** Finds the node as the launcher does when it starts one. */
+  /** Returns the key unless the source is a directory of unencrypted backups. */
+  private static Optional<BackupKey> key(Arguments arguments) throws UsageException, IOException {
+    String from = arguments.location("--from");
+    if (!ObjectStore.isBucket(from) && !RepositoryReader.isIn(Path.of(from))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        BackupKey.read(
+            arguments
+                .path("--key-file")
+                .orElseThrow(
+                    () ->
+                        new UsageException(
+                            "these backups are encrypted, so --key-file FILE is required"))));
+  }
+
+  private static BackupSource source(Arguments arguments, Optional<BackupKey> key)
+      throws UsageException, IOException {
+    return key.isEmpty()
+        ? BackupDirectory.forReading(arguments.path("--from").orElseThrow())
+        : new RepositoryReader(
+            new Repository(ObjectStore.open(arguments.location("--from"), Path.of("")), key.get()));
+  }
+
+  private TargetCommands target(Arguments arguments) throws IOException {
+    return new TargetCommands(
+        NodeHome.settings(home(arguments), conf(arguments), environment), conf(arguments), out);
+  }
+
   private NodeHome node(Arguments arguments) throws IOException {
-    Path home = arguments.path("--home").orElse(installation);
-    Path usualConf =
-        (Files.isDirectory(home.resolve("conf")) ? home : installation).resolve("conf");
-    return NodeHome.read(home, arguments.path("--conf").orElse(usualConf), environment);
+    return NodeHome.read(home(arguments), conf(arguments), environment);
+  }
+
+  private Path home(Arguments arguments) {
+    return arguments.path("--home").orElse(installation);
+  }
+
+  /** Finds the configuration as the launcher does when it starts a node. */
+  private Path conf(Arguments arguments) {
+    Path own = home(arguments).resolve("conf");
+    return arguments
+        .path("--conf")
+        .orElse(Files.isDirectory(own) ? own : installation.resolve("conf"));
   }
 }

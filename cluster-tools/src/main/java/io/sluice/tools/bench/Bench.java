@@ -39,6 +39,7 @@ public final class Bench implements Callable<Integer> {
           Map.entry(BusyPipeBench.FLAG, BusyPipeBench::new),
           Map.entry(LineProtocolBench.FLAG, LineProtocolBench::new),
           Map.entry(PlantBench.FLAG, PlantBench::new),
+          Map.entry(BackupBench.FLAG, BackupBench::new),
           Map.entry(BillBench.FLAG, BillBench::new),
           Map.entry(YearsBench.FLAG, YearsBench::new),
           Map.entry(GrowthBench.FLAG, GrowthBench::new));
@@ -147,6 +148,11 @@ public final class Bench implements Callable<Integer> {
       description =
           "measures the traffic and flash wear of an edge instead; with --help, its options")
   private boolean bill;
+
+  @CommandLine.Option(
+      names = BackupBench.FLAG,
+      description = "measures backups to a bucket and restores instead; with --help, its options")
+  private boolean backup;
 
   @CommandLine.Option(
       names = GrowthBench.FLAG,

@@ -98,7 +98,15 @@ public final class LocalNode implements AutoCloseable {
 
   /** Runs a command such as {@code backup} on this node's directories, and fails if it does. */
   public String maintain(String... arguments) throws IOException, InterruptedException {
-    Process command = launch(arguments).start();
+    return maintain(Map.of(), arguments);
+  }
+
+  /** The same with further environment variables. */
+  public String maintain(Map<String, String> environment, String... arguments)
+      throws IOException, InterruptedException {
+    ProcessBuilder builder = launch(arguments);
+    builder.environment().putAll(environment);
+    Process command = builder.start();
     String output = new String(command.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (command.waitFor() != 0) {
       throw new IOException(arguments[0] + " of " + home + " failed: " + output.strip());

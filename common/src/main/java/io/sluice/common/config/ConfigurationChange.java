@@ -25,6 +25,9 @@ public record ConfigurationChange(Map<String, String> values, Set<String> resets
                   Parameters.IP_WHITE_LIST,
                   Parameters.PROXY_PROTOCOL_ADDRESSES,
                   Parameters.SYNC_REQUIRE_CREDENTIALS,
+                  Parameters.SYNC_CLOSED,
+                  BackupParameters.TARGET,
+                  BackupParameters.KEY_FILE,
                   Parameters.NEW_USERS_HAVE_ALL_PRIVILEGES))
           .map(Parameter::key)
           .collect(Collectors.toUnmodifiableSet());

@@ -2,6 +2,7 @@ package io.sluice.common.config;
 
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * One parameter of the configuration files.
@@ -172,6 +173,16 @@ public record Parameter<T>(
           throw new IllegalArgumentException("is empty");
         }
         return text;
+      }
+    };
+  }
+
+  /** A text that {@code parser} converts, or rejects with an IllegalArgumentException. */
+  static <T> ValueType<T> parsed(String range, Function<String, T> parser) {
+    return new Range<>("String", range) {
+      @Override
+      public T parse(String text) {
+        return parser.apply(text);
       }
     };
   }

@@ -135,6 +135,14 @@ public final class Parameters {
           "At the cloud, whether edges must authenticate with a user and password,"
               + " in addition to matching ip_white_list. A change also applies to connected"
               + " edges.");
+  public static final Parameter<Boolean> SYNC_CLOSED =
+      listed(
+          "sync_closed",
+          COMMON,
+          Parameter.flag(),
+          "false",
+          AT_LOAD_CONFIGURATION,
+          "At the cloud, whether all senders and joins must wait. restore --closed sets it as SET CONFIGURATION does, which overrides this file.");
   public static final Parameter<Boolean> NEW_USERS_HAVE_ALL_PRIVILEGES =
       listed(
           new Parameter<>(
@@ -208,7 +216,7 @@ public final class Parameters {
           Parameter.longInteger(0, 1L << 40),
           "172800000",
           AT_LOAD_CONFIGURATION,
-          "SHOW PROBLEMS lists a DataNode whose last backup is older than this. A node without any backup is listed only if its cluster has an authority for edges. 0 turns the check off.");
+          "SHOW PROBLEMS lists a DataNode whose last backup is older than this. A node without any backup is listed only if its cluster has an authority for edges. The check does not apply if backup_target is set, and 0 turns it off.");
   public static final Parameter<Boolean> TIMES_CHECKED =
       listed(
           "timestamp_precision_check_enabled",
@@ -542,6 +550,7 @@ public final class Parameters {
   public static final List<Parameter<?>> ALL =
       Stream.of(
               LISTED,
+              BackupParameters.ALL,
               InferenceParameters.ALL,
               ClientTlsParameters.ALL,
               NodeTlsParameters.ALL,

@@ -37,6 +37,11 @@ public final class StoredSettings {
             .toList());
   }
 
+  /** Refers to the values in the system directory of one node. */
+  public static StoredSettings in(Path directory) {
+    return new StoredSettings(List.of(directory.resolve(FILE)));
+  }
+
   /** Returns the stored values in a map that the caller may change. */
   public Map<Parameter<?>, String> read() throws IOException {
     Map<Parameter<?>, String> values = new HashMap<>();

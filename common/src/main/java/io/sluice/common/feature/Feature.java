@@ -52,6 +52,7 @@ public enum Feature {
   CHECKED_JOINS(5, "stored settings in a join, and the return of a forgotten edge"),
   MANAGED_KINDS(5, "MQTT rules, TTLs, continuous queries and inspections for senders"),
   PROBLEMS(5, "SHOW PROBLEMS, webhooks and silences"),
+  SCHEDULED_BACKUPS(5, "scheduled backups"),
   RESULT_STATES(5, "RECOMPUTE CONTINUOUS QUERY");
 
   private final int level;

@@ -231,7 +231,31 @@ public enum ProblemCode {
       Severity.WARNING,
       InCause.NONE,
       10,
-      "Run sluice backup, and check its schedule. If the node needs no backups, set backup_age_max_in_ms to 0."),
+      "Run SHOW BACKUP. Without a backup_target, run sluice backup. If the node needs no backups, set backup_age_max_in_ms to 0."),
+  BACKUP_FAILED(
+      Origin.OBSERVER,
+      Severity.CRITICAL,
+      InCause.NONE,
+      20,
+      "Correct what the text names. The cluster tries again automatically, and SHOW BACKUP shows the result."),
+  BACKUP_DAMAGED(
+      Origin.OBSERVER,
+      Severity.WARNING,
+      InCause.NONE,
+      0,
+      "Check the disk or the lifecycle rules of backup_target, and run sluice check-backup."),
+  NOT_BACKED_UP(
+      Origin.NODE,
+      Severity.WARNING,
+      InCause.NONE,
+      0,
+      "Run SHOW BACKUP at the cloud, and correct its backups. Free space at the edge, or raise its space quota."),
+  CLOSED(
+      Origin.CLUSTER,
+      Severity.CRITICAL,
+      InCause.NONE,
+      0,
+      "Repeat the revocations that the restore has lost, and run SET CONFIGURATION 'sync_closed'='false'."),
   MQTT_BROKER(
       Origin.NODE,
       Severity.CRITICAL,
@@ -401,7 +425,8 @@ public enum ProblemCode {
       case DISK_LOW -> EnumSet.of(READ_ONLY);
       case BUDGET_LOW -> EnumSet.of(BUDGET_USED);
       case PEER_REFUSED, RENEWAL -> EnumSet.of(REFUSED);
-      case CERTIFICATE, BACKUP_OVERDUE, TIMESTAMPS -> EnumSet.of(CLOCK);
+      case BACKUP_OVERDUE -> EnumSet.of(CLOCK, BACKUP_FAILED);
+      case CERTIFICATE, TIMESTAMPS -> EnumSet.of(CLOCK);
       default -> Set.of();
     };
   }

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -46,6 +47,7 @@ public final class Balancer {
 
   private final LeaderContext context;
   private final LogSplits splits;
+  private final BooleanSupplier backingUp;
   private final Executor executor;
   private final WallClock clock;
   private final Supplier<Map<String, String>> settings;
@@ -67,11 +69,13 @@ public final class Balancer {
   Balancer(
       LeaderContext context,
       LogSplits splits,
+      BooleanSupplier backingUp,
       Executor executor,
       WallClock clock,
       Supplier<Map<String, String>> settings) {
     this.context = context;
     this.splits = splits;
+    this.backingUp = backingUp;
     this.executor = executor;
     this.clock = clock;
     this.settings = settings;
@@ -105,10 +109,16 @@ public final class Balancer {
         || ((active || requested) && ticksSinceRevision < SETTLING_TICKS)) {
       ticksSincePlan = 0;
       // Nodes are often started one after the other, and evening out some of them would be wasted.
-      Scope scope = ticksSinceNodes < QUIET_TICKS ? Scope.NEEDED : Scope.ALL;
+      Scope scope = ticksSinceNodes < QUIET_TICKS || yieldsToBackup(now) ? Scope.NEEDED : Scope.ALL;
       outcome = beginSteps(automatic ? scope : Scope.REQUESTED);
     }
     return outcome;
+  }
+
+  /** A backup needs a pause between two moves, but waiting for a stuck one would not bring that. */
+  private boolean yieldsToBackup(ClusterImage image) {
+    return backingUp.getAsBoolean()
+        && image.databases().logs().stream().allMatch(log -> failure(image, log).isEmpty());
   }
 
   private Outcome beginSteps(Scope scope)

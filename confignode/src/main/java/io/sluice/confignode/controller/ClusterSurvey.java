@@ -31,13 +31,20 @@ final class ClusterSurvey {
   private final int self;
   private final NodeHealth health;
   private final StuckMoves moves;
+  private final ScheduledBackups backups;
   private volatile List<Finding> forReceivers = List.of();
 
-  ClusterSurvey(MetadataGroup group, int self, NodeHealth health, StuckMoves moves) {
+  ClusterSurvey(
+      MetadataGroup group,
+      int self,
+      NodeHealth health,
+      StuckMoves moves,
+      ScheduledBackups backups) {
     this.group = group;
     this.self = self;
     this.health = health;
     this.moves = moves;
+    this.backups = backups;
   }
 
   /** Returns the problems that no DataNode knows of, so that the pipes can report them. */
@@ -75,6 +82,7 @@ final class ClusterSurvey {
     } else {
       survey.unknown(cluster, ProblemCode.Origin.CLUSTER);
     }
+    backups.findings().forEach(finding -> observe.accept(cluster, finding));
     moves.finding().ifPresent(finding -> observe.accept(cluster, finding));
     for (Pipe pipe : image.pipes().shownPipes()) {
       if (pipe.status() == Pipe.Status.STOP) {

@@ -118,6 +118,7 @@ public final class LeaderTasks implements AutoCloseable {
   private final RegionChanges changes;
   private final LogSplits splits;
   private final Removals removals;
+  private final ScheduledBackups backups;
   private final Balancer balancer;
   private final MemberKeeper members;
   private final DuplicateNodeCheck duplicateNodeCheck;
@@ -191,7 +192,9 @@ public final class LeaderTasks implements AutoCloseable {
     this.changes = new RegionChanges(context, clock, options.leadPauseMs());
     this.splits = new LogSplits(context, wallClock);
     this.removals = new Removals(context);
-    this.balancer = new Balancer(context, splits, workers, wallClock, options.settings());
+    this.backups = new ScheduledBackups(context, options, clock, wallClock);
+    this.balancer =
+        new Balancer(context, splits, backups::isActive, workers, wallClock, options.settings());
     this.members =
         new MemberKeeper(group, self, featureLevels::isCompatible, context, CHANGE_MEMBER_MS_MAX);
     this.duplicateNodeCheck =
@@ -221,6 +224,7 @@ public final class LeaderTasks implements AutoCloseable {
             self,
             health,
             balancer,
+            backups,
             senders,
             options.settings(),
             new ProblemMonitor(
@@ -267,6 +271,7 @@ public final class LeaderTasks implements AutoCloseable {
     changes.tick();
     splits.tick();
     removals.tick();
+    backups.tick();
     balancer.tick();
     members.tick();
     pipes.tick();
@@ -302,6 +307,10 @@ public final class LeaderTasks implements AutoCloseable {
 
   public ProblemWatch problems() {
     return problems;
+  }
+
+  public ScheduledBackups backups() {
+    return backups;
   }
 
   public Balancer balancer() {
@@ -521,6 +530,7 @@ public final class LeaderTasks implements AutoCloseable {
     regions.close();
     pipes.close();
     continuousQueries.close();
+    backups.close();
     problems.close();
     senders.close();
     callers.shutdown();

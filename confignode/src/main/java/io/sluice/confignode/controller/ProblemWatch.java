@@ -45,6 +45,7 @@ public final class ProblemWatch implements AutoCloseable {
       int self,
       NodeHealth health,
       Balancer balancer,
+      ScheduledBackups backups,
       SenderMonitor senders,
       Supplier<Map<String, String>> settings,
       ProblemMonitor monitor,
@@ -67,7 +68,7 @@ public final class ProblemWatch implements AutoCloseable {
     this.moves =
         new StuckMoves(
             stored instanceof Problem stuck ? Optional.of(stuck.finding()) : Optional.empty());
-    this.cluster = new ClusterSurvey(group, self, health, moves);
+    this.cluster = new ClusterSurvey(group, self, health, moves, backups);
   }
 
   void start() {

@@ -154,6 +154,8 @@ final class RecordPayload {
       return ProblemPayload.type(problems);
     } else if (record instanceof MetadataRecord.OfBalance balance) {
       return BalancePayload.type(balance);
+    } else if (record instanceof MetadataRecord.BackupsSet) {
+      return BackupsPayload.BACKUPS_SET;
     }
     throw new IllegalStateException("no type number for " + record.getClass().getName());
   }
@@ -287,6 +289,8 @@ final class RecordPayload {
       ProblemPayload.write(out, problems);
     } else if (record instanceof MetadataRecord.OfBalance balance) {
       BalancePayload.write(out, balance);
+    } else if (record instanceof MetadataRecord.BackupsSet set) {
+      BackupsPayload.write(out, set.backups());
     } else if (record instanceof MetadataRecord.RoleGone gone) {
       FieldBytes.writeText(out, gone.name());
     } else {
@@ -371,6 +375,7 @@ final class RecordPayload {
               in.readLong(),
               in.readLong(),
               in.readLong());
+      case BackupsPayload.BACKUPS_SET -> new MetadataRecord.BackupsSet(BackupsPayload.read(in));
       default -> {
         MetadataRecord record = MembershipPayload.readOrNull(in, type);
         record = record == null ? PendingDropPayload.readOrNull(in, type) : record;

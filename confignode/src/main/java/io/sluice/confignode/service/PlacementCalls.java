@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /** Calls about where replicas are, and about the balancer. */
-abstract class PlacementCalls extends ProblemCalls {
+abstract class PlacementCalls extends BackupCalls {
   /** The note for a statement that asks for two replicas. */
   static final String TWO_REPLICAS =
       "data_replication_factor 2 tolerates no failure, because a region needs"

@@ -1,6 +1,7 @@
 package io.sluice.confignode.thrift;
 
 import io.sluice.common.collect.PersistentMap;
+import io.sluice.common.rpc.BackupRoundsInfo;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.CatalogChange;
 import io.sluice.common.rpc.DataNodeLocation;
@@ -14,6 +15,7 @@ import io.sluice.common.sync.ManagedKind;
 import io.sluice.common.sync.SinkAttribute;
 import io.sluice.common.sync.manage.ManagementBytes;
 import io.sluice.common.sync.manage.ReceivedSetting;
+import io.sluice.confignode.core.metadata.BackupsImage;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.Database;
 import io.sluice.confignode.core.metadata.Identity;
@@ -45,6 +47,7 @@ public final class CatalogConverter {
         .setTemplatePaths(TemplateConverter.paths(image))
         .setReceived(received(image))
         .setReceivedTtlRules(receivedTtlRules(image))
+        .setBackups(backups(image))
         .setFunctions(image.functions())
         .setJoins(JoinConverter.catalog(image.users().joins()));
   }
@@ -108,6 +111,9 @@ public final class CatalogConverter {
     }
     if (!before.revocations().equals(image.revocations())) {
       change.setRevoked(revoked(image));
+    }
+    if (!before.backups().equals(image.backups())) {
+      change.setBackups(backups(image));
     }
     if (!before.quotas().equals(image.quotas())) {
       change.setQuotas(quotas(image));
@@ -224,5 +230,15 @@ public final class CatalogConverter {
             database.regionIds(),
             database.createdAtMs());
     return database.ttlMs() == Database.NO_TTL ? info : info.setTtlMs(database.ttlMs());
+  }
+
+  private static BackupRoundsInfo backups(ClusterImage image) {
+    BackupsImage backups = image.backups();
+    return new BackupRoundsInfo(
+        backups.isScheduled()
+            ? backups.history(image.identity().orElseThrow().clusterId()).toString()
+            : "",
+        backups.begun(),
+        backups.completed());
   }
 }

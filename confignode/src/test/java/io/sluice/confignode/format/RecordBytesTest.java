@@ -35,6 +35,7 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.TimeSet;
 import io.sluice.confignode.core.command.Images;
 import io.sluice.confignode.core.metadata.Authority;
+import io.sluice.confignode.core.metadata.BackupsImage;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
 import io.sluice.confignode.core.metadata.ContinuousQuery;
@@ -168,6 +169,17 @@ class RecordBytesTest {
 
   private static final List<MetadataRecord> SILENT =
       List.of(new MetadataRecord.NodesSilent(List.of(1, 7)));
+
+  private static final List<MetadataRecord> BACKUPS =
+      List.of(
+          new MetadataRecord.BackupsSet(BackupsImage.EMPTY),
+          new MetadataRecord.BackupsSet(
+              new BackupsImage(
+                  Optional.of(ID),
+                  1,
+                  3,
+                  Optional.of(new BackupsImage.Completed(2, 4, 5, ID, 6, 7, "damage")),
+                  "failure")));
 
   /** What is kept of a password; the bytes are made up. */
   private static final Verifier VERIFIER =
@@ -452,6 +464,7 @@ class RecordBytesTest {
                 MEMBERSHIP,
                 SILENT,
                 USERS,
+                BACKUPS,
                 RIGHTS,
                 TTLS,
                 TTL_RULES,
@@ -927,5 +940,12 @@ class RecordBytesTest {
     try (InputStream in = RecordBytesTest.class.getResourceAsStream("/golden/" + name)) {
       return in == null ? "no golden file " + name : new String(in.readAllBytes());
     }
+  }
+
+  @Test
+  void recordsOfBackupsAreTheGoldenBytes() throws IOException {
+    assertThat(hex(new Proposal(ID, 5, 33, BACKUPS).toBytes())).isEqualTo(golden("backups-v1.hex"));
+    ClusterImage image = ClusterImage.EMPTY.replay(RECORDS).replay(BACKUPS);
+    assertThat(SnapshotBytes.read(SnapshotBytes.of(image), "snapshot")).isEqualTo(image);
   }
 }

@@ -120,7 +120,11 @@ public final class DataNode implements AutoCloseable {
   }
 
   private void serve() throws IOException, InterruptedException, ProvisioningException {
-    Users users = new Users(new CatalogUsers(cluster.catalog), node.clock);
+    Users users =
+        new Users(
+            new CatalogUsers(
+                cluster.catalog, () -> node.reconfiguration.running().get(Parameters.SYNC_CLOSED)),
+            node.clock);
     SendingUsers senders =
         new SendingUsers(
             users, cluster.catalog, node.settings.get(Parameters.SYNC_REQUIRE_CREDENTIALS));
@@ -231,6 +235,7 @@ public final class DataNode implements AutoCloseable {
     pipes.backlog().limit(NodeOptions.backlog(node.settings));
     pipes.backlog().dropOnlyIf(() -> regions.all.features().supports(Feature.DROP_OLDEST));
     pipes.backlog().dropFor(regions.disk::missingBytes);
+    pipes.holds().giveUpWhile(() -> regions.disk.isShort() || !regions.host.fullDisks().isEmpty());
     regions.disk.limit(pipes.backlog());
     node.reconfiguration.onReload(new PipeReload(pipes, senders, node.certificates));
     node.reconfiguration.onReload(new EmptyWhiteListWarning(node.settings));
@@ -381,7 +386,8 @@ public final class DataNode implements AutoCloseable {
                 cluster.configNode,
                 cluster.catalog,
                 senders,
-                pipes.receiver()::deniesBox)));
+                pipes.receiver()::deniesBox,
+                pipes.receiver()::isClosedToSenders)));
   }
 
   /** Opens the client port, on which the senders of other clusters connect too. */

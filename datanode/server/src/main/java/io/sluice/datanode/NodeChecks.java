@@ -1,6 +1,7 @@
 package io.sluice.datanode;
 
 import io.micrometer.core.instrument.Gauge;
+import io.sluice.common.config.BackupParameters;
 import io.sluice.common.config.MqttParameters;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
@@ -135,6 +136,25 @@ final class NodeChecks {
     checks.put(ProblemCode.CERTIFICATE, this::expiringCertificate);
     checks.put(ProblemCode.BACKUP_OVERDUE, this::overdueBackup);
     checks.put(
+        ProblemCode.BACKUP_FAILED,
+        () ->
+            when(
+                !node.reconfiguration.running().get(BackupParameters.TARGET).isEmpty()
+                    && !hasBackupSchedule(),
+                "backup_target is set on this node, but the leading ConfigNode lacks it or the cluster is not fully upgraded"));
+    checks.put(
+        ProblemCode.NOT_BACKED_UP,
+        () ->
+            when(
+                pipes.holds().hasGivenUp(),
+                "space is short, so the node no longer keeps all points that are in no backup of the cloud"));
+    checks.put(
+        ProblemCode.CLOSED,
+        () ->
+            when(
+                pipes.receiver().isClosedToSenders(),
+                "no sender is admitted, because sync_closed is true"));
+    checks.put(
         ProblemCode.DEFAULT_PASSWORD,
         () ->
             when(
@@ -220,7 +240,8 @@ final class NodeChecks {
 
   private Optional<String> overdueBackup() {
     long ageMsMax = node.reconfiguration.running().get(Parameters.BACKUP_AGE_MS_MAX);
-    if (ageMsMax == 0) {
+    // The leading ConfigNode watches scheduled backups.
+    if (ageMsMax == 0 || hasBackupSchedule()) {
       return Optional.empty();
     }
     return backupAgeMs()
@@ -234,6 +255,11 @@ final class NodeChecks {
                 when(
                     hasAuthority() && node.clock.nowMs() - startedAtMs > ageMsMax,
                     "the node has never been backed up"));
+  }
+
+  private boolean hasBackupSchedule() {
+    Catalog current = catalog.catalog();
+    return current.isSetBackups() && !current.getBackups().getHistory().isEmpty();
   }
 
   private boolean hasAuthority() {

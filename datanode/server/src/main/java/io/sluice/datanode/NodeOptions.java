@@ -280,7 +280,8 @@ record NodeOptions(Settings settings) {
           !tls || settings.get(ClientTlsParameters.PLAIN_SENDERS),
           certificates,
           denied,
-          identity);
+          identity,
+          settings.get(Parameters.SYNC_CLOSED));
     } catch (MalformedWhiteListException e) {
       throw new IOException(e.getMessage(), e);
     }

@@ -4,10 +4,12 @@ import io.sluice.common.file.FileTrouble;
 import io.sluice.common.node.LastBackup;
 import io.sluice.common.node.UnfinishedCommand;
 import io.sluice.common.raft.log.CorruptLogException;
+import io.sluice.common.rpc.BackupPart;
 import io.sluice.common.time.WallClock;
 import io.sluice.maintenance.home.NodeHome;
 import io.sluice.maintenance.store.BackupDirectory;
 import io.sluice.maintenance.store.BackupIndex;
+import io.sluice.maintenance.store.BackupTarget;
 import io.sluice.maintenance.store.ClusterState;
 import io.sluice.maintenance.store.NodeBackup;
 import java.io.IOException;
@@ -21,18 +23,20 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * {@code ./sluice backup}: copies one home directory into a backup directory. The backup is
- * complete when every DataNode of the cluster has been copied, and after them every ConfigNode.
+ * {@code ./sluice backup}: copies one home directory into a target. The backup is complete when
+ * every DataNode of the cluster has been copied, and after them every ConfigNode.
  */
 public final class Backup {
   private static final int ATTEMPTS_MAX = 5;
 
   private final NodeHome home;
-  private final BackupDirectory target;
+  private final BackupPart part;
+  private final BackupTarget target;
   private final WallClock clock;
   private final PrintStream out;
 
-  private Backup(NodeHome home, BackupDirectory target, WallClock clock, PrintStream out) {
+  Backup(NodeHome home, BackupPart part, BackupTarget target, WallClock clock, PrintStream out) {
+    this.part = part;
     this.home = home;
     this.target = target;
     this.clock = clock;
@@ -47,16 +51,10 @@ public final class Backup {
   public static void run(NodeHome home, Path directory, int keep, WallClock clock, PrintStream out)
       throws IOException {
     new UnfinishedCommand(home.directory()).requireNone();
-    for (Path source : NodeCopy.sources(home)) {
-      if (directory.startsWith(source)) {
-        throw new IOException(
-            "%s is inside the node's directory %s. Choose another one."
-                .formatted(directory, source));
-      }
-    }
+    NodeCopy.requireOutside(directory, home.settings(), home.conf());
     try (BackupDirectory target = BackupDirectory.forWriting(directory, home.clusterId())) {
       try {
-        if (new Backup(home, target, clock, out).copyUntilConsistent()) {
+        if (new Backup(home, BackupPart.HOME, target, clock, out).copyUntilConsistent()) {
           target.keepLatest(keep).forEach(number -> out.println("Removed backup " + number + "."));
         }
       } finally {
@@ -66,15 +64,15 @@ public final class Backup {
   }
 
   /** Returns whether this has completed a backup. */
-  private boolean copyUntilConsistent() throws IOException {
+  boolean copyUntilConsistent() throws IOException {
     List<NodeBackup> pending = target.pending();
-    List<NodeBackup> earlier = new ArrayList<>(pending);
-    target.latestReadable().ifPresent(index -> earlier.addAll(index.nodes()));
-    FileCopier copier = new FileCopier(target.chunks(), earlier);
+
+    FileCopier copier = new FileCopier(target.chunks(), target.earlier());
     long startedAtMs = clock.nowMs();
     for (int attempt = 1; ; attempt++) {
       try {
-        boolean complete = add(new NodeCopy(home, copier).take(startedAtMs), pending);
+        NodeBackup copy = new NodeCopy(home.limitedTo(part), copier).take(startedAtMs);
+        boolean complete = add(copy, pending);
         noteTime(startedAtMs);
         return complete;
       } catch (NodeChangedException | NoSuchFileException | CorruptLogException e) {
@@ -110,7 +108,12 @@ public final class Backup {
     nodes.removeIf(other -> other.hasNode(node.configNodeId()) || other.hasNode(node.dataNodeId()));
     // The metadata must not be older than any data.
     nodes.removeIf(other -> node.hasDataNode() && !other.hasDataNode());
-    nodes.add(node);
+    Optional<NodeBackup> sameHome =
+        nodes.stream()
+            .filter(other -> home.dataNode().filter(own -> other.hasNode(own.nodeId())).isPresent())
+            .findFirst();
+    sameHome.ifPresent(nodes::remove);
+    nodes.add(sameHome.map(dataNode -> dataNode.and(node)).orElse(node));
     BackupIndex index = new BackupIndex(home.clusterId(), nodes);
     if (!node.hasConfigNode()) {
       return postpone(index, node, "the remaining DataNodes, and then every ConfigNode");
@@ -118,6 +121,10 @@ public final class Backup {
     ClusterState cluster = new ClusterState(index, target.chunks());
     if (!cluster.missingDataNodes().isEmpty()) {
       String missing = "the DataNodes " + cluster.missingDataNodes();
+      if (part == BackupPart.CONFIG_NODE) {
+        throw new IOException(
+            "The target has no copy of " + missing + ". All nodes must share one backup_target.");
+      }
       if (!node.hasDataNode()) {
         throw new IOException(
             "Back up " + missing + " into this directory before the ConfigNodes.");

@@ -61,12 +61,18 @@ final class NodeCopy {
     this.copier = copier;
   }
 
-  /** Returns the directories that are copied, in which a backup directory must not be. */
-  static List<Path> sources(NodeHome home) {
-    List<Path> sources = new ArrayList<>(dataDirectories(home.settings()));
-    sources.add(home.conf());
-    sources.add(home.settings().folder(Parameters.DN_FUNCTION_DIR));
-    return sources;
+  /** Rejects a backup directory that would be copied into itself. */
+  static void requireOutside(Path directory, Settings settings, Path conf) throws IOException {
+    List<Path> sources = new ArrayList<>(dataDirectories(settings));
+    sources.add(conf);
+    sources.add(settings.folder(Parameters.DN_FUNCTION_DIR));
+    for (Path source : sources) {
+      if (directory.startsWith(source)) {
+        throw new IOException(
+            "%s is inside the node's directory %s. Choose another one."
+                .formatted(directory, source));
+      }
+    }
   }
 
   private static List<Path> dataDirectories(Settings settings) {

@@ -4,6 +4,7 @@ import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
 import io.sluice.common.config.SettingsException;
 import io.sluice.common.config.StoredSettings;
+import io.sluice.common.rpc.BackupPart;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,13 +30,7 @@ public record NodeHome(
    */
   public static NodeHome read(Path directory, Path conf, Map<String, String> environment)
       throws IOException {
-    Settings settings;
-    try {
-      Settings fromFiles = Settings.read(conf, directory, environment);
-      settings = fromFiles.overriddenBy(StoredSettings.of(fromFiles, List.of("datanode")).read());
-    } catch (SettingsException e) {
-      throw new IOException(e.getMessage(), e);
-    }
+    Settings settings = settings(directory, conf, environment);
     NodeHome home =
         new NodeHome(
             directory,
@@ -49,6 +44,28 @@ public record NodeHome(
           directory + " holds no node. Pass the --home and --conf with which the node is started.");
     }
     return home;
+  }
+
+  /** Reads the configuration of a home, in which no node needs to have started. */
+  public static Settings settings(Path directory, Path conf, Map<String, String> environment)
+      throws IOException {
+    try {
+      Settings fromFiles = Settings.read(conf, directory, environment);
+      return fromFiles.overriddenBy(
+          StoredSettings.of(fromFiles, List.of("confignode", "datanode")).read());
+    } catch (SettingsException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  /** Returns this home without the node that a copy leaves out. */
+  public NodeHome limitedTo(BackupPart part) {
+    return new NodeHome(
+        directory,
+        conf,
+        settings,
+        configNode.filter(node -> part != BackupPart.DATA_NODE),
+        dataNode.filter(node -> part != BackupPart.CONFIG_NODE));
   }
 
   /** Returns the ID of the cluster, and fails if the two roles disagree about it. */

@@ -1,30 +1,35 @@
 package io.sluice.maintenance.restore;
 
 import io.sluice.common.file.FileTrouble;
-import io.sluice.maintenance.store.BackupDirectory;
 import io.sluice.maintenance.store.BackupIndex;
+import io.sluice.maintenance.store.BackupSource;
 import io.sluice.maintenance.store.ChunkStore;
 import io.sluice.maintenance.store.NodeBackup;
 import io.sluice.maintenance.store.StoredFile;
 import io.sluice.maintenance.store.StoredFile.Chunk;
+import io.sluice.maintenance.store.Transfers;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/** {@code ./sluice check-backup}: lists the backups in a directory and verifies their checksums. */
+/** {@code ./sluice check-backup}: lists backups and verifies their checksums. */
 public final class BackupCheck {
   private final ChunkStore chunks;
-  private final Set<Chunk> intact = new HashSet<>();
 
-  BackupCheck(ChunkStore chunks) {
+  /** Whether to skip the checks that need a download. */
+  private final boolean quick;
+
+  private final Set<Chunk> intact = ConcurrentHashMap.newKeySet();
+
+  BackupCheck(ChunkStore chunks, boolean quick) {
     this.chunks = chunks;
+    this.quick = quick;
   }
 
   /**
@@ -32,14 +37,16 @@ public final class BackupCheck {
    *
    * @throws IOException if any of them is damaged
    */
-  public static void run(Path directory, PrintStream out) throws IOException {
+  public static void run(BackupSource source, boolean quick, PrintStream out) throws IOException {
     List<Integer> damaged = new ArrayList<>();
-    try (BackupDirectory source = BackupDirectory.forReading(directory)) {
-      BackupCheck check = new BackupCheck(source.chunks());
-      for (int number : source.numbers()) {
-        try {
-          out.println("Backup " + number + ": " + check.describe(source.index(number)));
-        } catch (IOException e) {
+    BackupCheck check = new BackupCheck(source.chunks(), quick);
+    for (int number : source.numbers()) {
+      try {
+        out.println("Backup " + number + ": " + check.describe(source.index(number)));
+      } catch (IOException e) {
+        if (source.wasRemoved(number)) {
+          out.println("Backup " + number + ": removed by the retention during the check");
+        } else {
           out.println("Backup " + number + ": " + FileTrouble.textOf(e));
           damaged.add(number);
         }
@@ -58,21 +65,33 @@ public final class BackupCheck {
     }
     return String.format(
         Locale.ROOT,
-        "intact, %,d bytes as of %s, of %s",
+        "%s, %,d bytes as of %s, of %s",
+        quick ? "present" : "intact",
         index.sizeBytes(),
         index.startTime(),
         index.nodes().stream().map(NodeBackup::nodeNames).collect(Collectors.joining(", ")));
   }
 
-  /** Reads every chunk of the files once, and fails at the first damaged one. */
+  /** Checks every chunk of the files, and fails at the first damaged one. */
   void verify(Map<String, StoredFile> files) throws IOException {
-    for (Map.Entry<String, StoredFile> file : files.entrySet()) {
-      for (Chunk chunk : file.getValue().chunks()) {
-        if (!intact.contains(chunk)) {
-          chunks.read(chunk, file.getKey());
-          intact.add(chunk);
+    try (var reads = new Transfers()) {
+      for (Map.Entry<String, StoredFile> file : files.entrySet()) {
+        for (Chunk chunk : file.getValue().chunks()) {
+          if (!intact.contains(chunk)) {
+            reads.start(() -> verify(chunk, file.getKey()));
+          }
         }
       }
+      reads.await();
     }
+  }
+
+  private void verify(Chunk chunk, String file) throws IOException {
+    if (quick) {
+      chunks.require(chunk, file);
+    } else {
+      chunks.read(chunk, file);
+    }
+    intact.add(chunk);
   }
 }

@@ -4,14 +4,14 @@ import io.sluice.common.node.LastStop;
 import io.sluice.common.time.WallClock;
 import io.sluice.confignode.core.command.ContinuousQueryCommand;
 import io.sluice.confignode.core.command.KeepAccess;
+import io.sluice.confignode.core.metadata.BackupsImage;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.raft.KeptAccessFile;
 import io.sluice.confignode.raft.StoredMetadata;
-import io.sluice.maintenance.store.BackupDirectory;
 import io.sluice.maintenance.store.BackupIndex;
+import io.sluice.maintenance.store.BackupSource;
 import io.sluice.maintenance.store.ClusterState;
-import io.sluice.maintenance.store.NodeBackup;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -24,6 +24,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /** Keeps a restore from admitting senders that were locked out after its backup (ADR 81). */
@@ -43,11 +44,17 @@ final class LaterAccess {
 
   /**
    * Leaves the later changes in the restored ConfigNode's directory, and reports them. The same
-   * file tells the continuous queries of the restore.
+   * file tells the continuous queries and the scheduled backups of the restore.
    *
    * @param previous directories that the ConfigNode may have had before the restore
+   * @param fromTarget whether the backup is in a {@code backup_target}
    */
-  void keep(Path directory, List<Path> previous, BackupDirectory backups, LastStop lastStop)
+  void keep(
+      Path directory,
+      List<Path> previous,
+      BackupSource backups,
+      LastStop lastStop,
+      boolean fromTarget)
       throws IOException {
     List<State> found = previous.stream().flatMap(place -> read(place).stream()).toList();
     Optional<State> live =
@@ -70,9 +77,12 @@ final class LaterAccess {
     records.addAll(
         ContinuousQueryCommand.afterRestore(
             backup,
-            startedAtMs(index),
+            index.startedAtMs(),
             lastStop.read(index.clusterId()),
             WallClock.SYSTEM.nowMs()));
+    if (fromTarget || !backup.backups().equals(BackupsImage.EMPTY)) {
+      records.add(new MetadataRecord.BackupsSet(backup.backups().restored(UUID.randomUUID())));
+    }
     if (!records.isEmpty()) {
       new KeptAccessFile(directory).write(new KeepAccess(changes.revision(), records));
     }
@@ -88,9 +98,9 @@ final class LaterAccess {
           Locale.ROOT,
           """
           WARNING: It is not known which senders were locked out after %s, because this node's former data was not found or is unreadable.
-          Such senders can connect again, and join tokens that were used since then are valid again. Repeat every later REVOKE SENDER, DROP USER and change of a password, and drop the join tokens, before you open the cluster to senders. Boxes that joined since then must join again, and those with SLUICE_JOIN do so on their own while their token is valid. If you have the former data, restore again with --previous DIR.
+          Such senders can connect again, and join tokens that were used since then are valid again. Repeat every later REVOKE SENDER, DROP USER and change of a password, and drop the join tokens, before you open the cluster to senders. Edges that joined since then must join again, and those with SLUICE_JOIN do so on their own while their token is valid. If you have the former data, restore again with --previous DIR.
           """,
-          Instant.ofEpochMilli(newest.map(State::atMs).orElse(startedAtMs(index))));
+          Instant.ofEpochMilli(newest.map(State::atMs).orElse(index.startedAtMs())));
     }
   }
 
@@ -107,7 +117,7 @@ final class LaterAccess {
   /** An older copy lacks users that the backup has, which must not count as dropped. */
   private boolean followsBackup(State state) {
     return state.image().equals(backup)
-        || (state.image().revision() > backup.revision() && state.atMs() >= startedAtMs(index));
+        || (state.image().revision() > backup.revision() && state.atMs() >= index.startedAtMs());
   }
 
   private Optional<State> read(Path directory) {
@@ -137,23 +147,19 @@ final class LaterAccess {
     }
   }
 
-  private Optional<State> latestBackup(BackupDirectory backups) {
+  private Optional<State> latestBackup(BackupSource backups) {
     try {
       int number = Collections.max(backups.numbers());
       BackupIndex latest = backups.index(number);
-      if (startedAtMs(latest) <= startedAtMs(index)) {
+      if (latest.startedAtMs() <= index.startedAtMs()) {
         return Optional.empty();
       }
       return Optional.of(
-          new State(new ClusterState(latest, backups.chunks()).metadata(), startedAtMs(latest)));
+          new State(new ClusterState(latest, backups.chunks()).metadata(), latest.startedAtMs()));
     } catch (IOException e) {
       out.println("Cannot read the metadata of the latest backup: " + e.getMessage());
       return Optional.empty();
     }
-  }
-
-  private static long startedAtMs(BackupIndex backup) {
-    return backup.nodes().stream().mapToLong(NodeBackup::startedAtMs).min().orElseThrow();
   }
 
   private static Optional<String> describe(MetadataRecord record) {

@@ -1,19 +1,28 @@
 package io.sluice.maintenance.restore;
 
+import io.sluice.common.config.BackupParameters;
 import io.sluice.common.config.DataDirectories;
+import io.sluice.common.config.Parameter;
 import io.sluice.common.config.Parameters;
+import io.sluice.common.config.Settings;
+import io.sluice.common.config.StoredSettings;
 import io.sluice.common.file.DurableFiles;
+import io.sluice.common.file.FileTrouble;
 import io.sluice.common.node.DroppedRegionsFile;
 import io.sluice.common.node.LastStop;
 import io.sluice.common.node.UnfinishedCommand;
+import io.sluice.maintenance.home.NodeHome;
 import io.sluice.maintenance.home.StoppedNode;
-import io.sluice.maintenance.store.BackupDirectory;
+import io.sluice.maintenance.repository.BackupKey;
 import io.sluice.maintenance.store.BackupIndex;
+import io.sluice.maintenance.store.BackupSource;
 import io.sluice.maintenance.store.ChunkStore;
 import io.sluice.maintenance.store.ClusterState;
+import io.sluice.maintenance.store.DamagedBackupException;
 import io.sluice.maintenance.store.NodeBackup;
 import io.sluice.maintenance.store.PrivateFiles;
 import io.sluice.maintenance.store.StoredFile;
+import io.sluice.maintenance.store.Transfers;
 import io.sluice.storage.region.store.RegionFolder;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -32,12 +41,13 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * {@code ./sluice restore}: writes the files of one node into a home directory. It changes nothing
- * before it has verified the backup and the home.
+ * {@code ./sluice restore}: writes the files of one node into a home directory. It replaces the
+ * configuration only after it has verified every chunk.
  */
 public final class Restore {
   private static final String COMMAND = "restore";
@@ -64,15 +74,18 @@ public final class Restore {
    * @param backup the number of the backup; by default the latest one
    * @param node the ID of a node in the backup; required for a cluster
    * @param previous where the node's former data is, if it is not beside the new
+   * @param key of encrypted backups
+   * @param closed whether the restored node admits no sender
    * @param environment {@code SLUICE_<key>} overrides a directory, as it does for a node
    */
   public record Request(
-      Path from,
       Path home,
       Path conf,
       OptionalInt backup,
       OptionalInt node,
       Optional<Path> previous,
+      Optional<BackupKey> key,
+      boolean closed,
       Map<String, String> environment) {}
 
   private Restore(Request request, NodeBackup node, ChunkStore chunks, PrintStream out) {
@@ -103,9 +116,9 @@ public final class Restore {
   }
 
   /** Runs the command. If it is interrupted, no node starts in the home until it is run again. */
-  public static void run(Request request, PrintStream out) throws IOException {
-    try (BackupDirectory source = BackupDirectory.forReading(request.from())) {
-      int number = request.backup().orElse(Collections.max(source.numbers()));
+  public static void run(BackupSource source, Request request, PrintStream out) throws IOException {
+    int number = request.backup().orElse(Collections.max(source.numbers()));
+    try {
       BackupIndex index = source.index(number);
       NodeBackup node = select(index, request.node());
       new Restore(request, node, source.chunks(), out).restore(source, index, node);
@@ -116,7 +129,40 @@ public final class Restore {
           request.home(),
           number,
           index.startTime());
+    } catch (DamagedBackupException e) {
+      throw new IOException(
+          source.wasRemoved(number)
+              ? "The retention has removed backup %d during the restore. Choose one that is kept for longer with --backup N."
+                  .formatted(number)
+              : e.getMessage()
+                  + " Find an intact backup with check-backup, and restore it with --backup N.",
+          e);
     }
+    if (request.closed()) {
+      out.println(
+          "The node admits no sender until you run: SET CONFIGURATION 'sync_closed'='false'");
+    }
+    if (request.key().isPresent()) {
+      resumeBackups(request, out);
+    }
+  }
+
+  /** The key file is usually not in a directory that a backup contains. */
+  private static void resumeBackups(Request request, PrintStream out) {
+    try {
+      Settings settings = NodeHome.settings(request.home(), request.conf(), request.environment());
+      Path file = settings.belowHome(settings.get(BackupParameters.KEY_FILE));
+      if (Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
+        request.key().orElseThrow().write(file);
+      }
+      if (settings.get(BackupParameters.TARGET).isEmpty()) {
+        out.println(
+            "WARNING: The restored configuration has no backup_target. Set it before you start the node.");
+      }
+    } catch (IOException e) {
+      out.println("WARNING: Copy the key to backup_key_file yourself: " + FileTrouble.textOf(e));
+    }
+    out.println("The cluster makes no backups until you run: sluice backup --take-over");
   }
 
   private static NodeBackup select(BackupIndex index, OptionalInt id) throws IOException {
@@ -133,8 +179,7 @@ public final class Restore {
     return matching.get(0);
   }
 
-  private void restore(BackupDirectory source, BackupIndex index, NodeBackup node)
-      throws IOException {
+  private void restore(BackupSource source, BackupIndex index, NodeBackup node) throws IOException {
     var cluster = new ClusterState(index, chunks);
     var previous = new PreviousDirectories(request.home(), request.previous());
     var lists = new SenderLists(request);
@@ -150,7 +195,11 @@ public final class Restore {
         }
       }
       Map<String, StoredFile> files = cluster.filesOf(node);
-      new BackupCheck(chunks).verify(files);
+      new BackupCheck(chunks, /* quick= */ true).verify(files);
+      Map<String, StoredFile> configuration = new TreeMap<>(files);
+      configuration.keySet().removeIf(name -> dataRoots.containsKey(name.split("/", 2)[0]));
+      files.keySet().removeAll(configuration.keySet());
+      new BackupCheck(chunks, /* quick= */ false).verify(configuration);
 
       PrivateFiles.createDirectories(request.home());
       // An interrupted restore may have replaced the configuration already.
@@ -164,13 +213,25 @@ public final class Restore {
       for (Path directory : directories) {
         markAndClear(directory);
       }
-      write(files);
+      write(
+          files,
+          new RestoreProgress(files.values().stream().mapToLong(StoredFile::lengthBytes).sum(), out)
+              ::add);
+      write(configuration, bytes -> {});
       if (node.hasConfigNode()) {
         Path directory = roots.get(Parameters.CN_SYSTEM_DIR.key());
         new LaterAccess(cluster.metadata(), index, out)
-            .keep(directory, previous.of(directory), source, new LastStop(request.home()));
+            .keep(
+                directory,
+                previous.of(directory),
+                source,
+                new LastStop(request.home()),
+                request.key().isPresent());
       }
       lists.keep(formerLists, out);
+      if (request.closed()) {
+        closeToSenders();
+      }
       if (node.hasDataNode()) {
         new DroppedRegionsFile(roots.get(Parameters.DN_SYSTEM_DIR.key()))
             .write(cluster.droppedRegions(files.keySet()));
@@ -184,6 +245,18 @@ public final class Restore {
         DurableFiles.syncFolder(directory);
       }
       marker.finish();
+    }
+  }
+
+  private void closeToSenders() throws IOException {
+    for (Parameter<String> directory :
+        List.of(Parameters.CN_SYSTEM_DIR, Parameters.DN_SYSTEM_DIR)) {
+      if (roots.containsKey(directory.key())) {
+        StoredSettings stored = StoredSettings.in(roots.get(directory.key()));
+        Map<Parameter<?>, String> values = stored.read();
+        values.put(Parameters.SYNC_CLOSED, "true");
+        stored.write(values);
+      }
     }
   }
 
@@ -217,29 +290,33 @@ public final class Restore {
     }
   }
 
-  private void write(Map<String, StoredFile> files) throws IOException {
+  private void write(Map<String, StoredFile> files, LongConsumer progress) throws IOException {
     Set<Path> changed = new HashSet<>();
     var places = new LogPlaces(disks, files);
-    for (Map.Entry<String, StoredFile> file : files.entrySet()) {
-      String[] name = file.getKey().split("/", 2);
-      Path target = places.diskOf(file.getKey()).orElse(roots.get(name[0])).resolve(name[1]);
-      if (!dataRoots.containsKey(name[0]) && Files.exists(target)) {
-        if (Files.size(target) == file.getValue().lengthBytes()
-            && DurableFiles.crc32c(target) == file.getValue().crc32c()) {
-          continue;
+    try (var downloads = new Transfers()) {
+      for (Map.Entry<String, StoredFile> file : files.entrySet()) {
+        String[] name = file.getKey().split("/", 2);
+        Path target = places.diskOf(file.getKey()).orElse(roots.get(name[0])).resolve(name[1]);
+        if (!dataRoots.containsKey(name[0]) && Files.exists(target)) {
+          if (Files.size(target) == file.getValue().lengthBytes()
+              && DurableFiles.crc32c(target) == file.getValue().crc32c()) {
+            continue;
+          }
+          keepAside(target);
         }
-        keepAside(target);
+        PrivateFiles.createDirectories(target.getParent());
+        downloads.start(() -> chunks.extract(file.getValue(), file.getKey(), target, progress));
+        changed.add(target.getParent());
+        if (name[0].equals(Parameters.DN_DATA_DIR.key())
+            && target.getFileName().toString().startsWith("manifest-")) {
+          PrivateFiles.create(new RegionFolder(target.getParent()).restoredMark()).close();
+        }
+        if (target.endsWith("current/raft-meta")) {
+          // Ratis logs an error if a log has no directory for snapshots.
+          PrivateFiles.createDirectories(target.getParent().resolveSibling("sm"));
+        }
       }
-      chunks.extract(file.getValue(), file.getKey(), target);
-      changed.add(target.getParent());
-      if (name[0].equals(Parameters.DN_DATA_DIR.key())
-          && target.getFileName().toString().startsWith("manifest-")) {
-        PrivateFiles.create(new RegionFolder(target.getParent()).restoredMark()).close();
-      }
-      if (target.endsWith("current/raft-meta")) {
-        // Ratis logs an error if a log has no directory for snapshots.
-        PrivateFiles.createDirectories(target.getParent().resolveSibling("sm"));
-      }
+      downloads.await();
     }
     for (Path directory : changed) {
       DurableFiles.syncFolder(directory);

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -21,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A directory with the numbered backups of one cluster, locked while it is open. */
-public final class BackupDirectory implements AutoCloseable {
+public final class BackupDirectory implements BackupSource, BackupTarget {
   private static final Logger LOG = LoggerFactory.getLogger(BackupDirectory.class);
 
   private static final String LOCK = "sluice-backups.lock";
@@ -30,7 +31,7 @@ public final class BackupDirectory implements AutoCloseable {
 
   private final Path directory;
   private final FileChannel lock;
-  private final ChunkStore chunks;
+  private final DirectoryChunks chunks;
 
   private BackupDirectory(Path directory, FileChannel lock, boolean shared) throws IOException {
     this.directory = directory;
@@ -44,7 +45,7 @@ public final class BackupDirectory implements AutoCloseable {
         numbers.isEmpty()
             ? FileTime.fromMillis(0)
             : Files.getLastModifiedTime(indexFile(numbers.get(numbers.size() - 1)));
-    this.chunks = new ChunkStore(directory.resolve("chunks"), lastBackup);
+    this.chunks = new DirectoryChunks(directory.resolve("chunks"), lastBackup);
   }
 
   /**
@@ -94,12 +95,12 @@ public final class BackupDirectory implements AutoCloseable {
     return opened;
   }
 
-  /** Returns the store that has the content of all files. */
+  @Override
   public ChunkStore chunks() {
     return chunks;
   }
 
-  /** Returns the numbers of the complete backups, in ascending order. */
+  @Override
   public List<Integer> numbers() throws IOException {
     return list(directory, PREFIX + "[1-9]\\d{0,8}").stream()
         .map(file -> Integer.valueOf(file.getFileName().toString().substring(PREFIX.length())))
@@ -107,7 +108,7 @@ public final class BackupDirectory implements AutoCloseable {
         .toList();
   }
 
-  /** Reads the index of a complete backup. */
+  @Override
   public BackupIndex index(int number) throws IOException {
     if (!Files.exists(indexFile(number))) {
       throw new IOException(
@@ -116,9 +117,16 @@ public final class BackupDirectory implements AutoCloseable {
     return BackupIndex.read(indexFile(number));
   }
 
-  /** Returns the nodes that have been copied for the next backup. */
+  @Override
   public List<NodeBackup> pending() {
     return readIfPossible(directory.resolve(PENDING)).map(BackupIndex::nodes).orElse(List.of());
+  }
+
+  @Override
+  public List<NodeBackup> earlier() throws IOException {
+    List<NodeBackup> earlier = new ArrayList<>(pending());
+    latestReadable().ifPresent(index -> earlier.addAll(index.nodes()));
+    return earlier;
   }
 
   /** Returns the latest complete backup that is readable, or else the pending one. */
@@ -139,14 +147,14 @@ public final class BackupDirectory implements AutoCloseable {
     }
   }
 
-  /** Saves the nodes that have been copied so far. */
+  @Override
   public void savePending(BackupIndex index) throws IOException {
     chunks.sync();
     PrivateFiles.replace(directory.resolve(PENDING), index::writeTo);
     DurableFiles.syncFolder(directory);
   }
 
-  /** Adds a complete backup and ends the pending one, in one atomic step. Returns its number. */
+  @Override
   public int complete(BackupIndex index) throws IOException {
     int number = numbers().stream().max(Integer::compare).orElse(0) + 1;
     savePending(index);

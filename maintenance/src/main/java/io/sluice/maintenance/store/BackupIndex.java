@@ -6,6 +6,8 @@ import io.sluice.common.time.ShownTime;
 import io.sluice.maintenance.store.StoredFile.Chunk;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -31,8 +33,12 @@ public record BackupIndex(UUID clusterId, List<NodeBackup> nodes) {
 
   /** Returns the time before which every acknowledged write is in the backup, in the local zone. */
   public String startTime() {
-    long startedAtMs = nodes.stream().mapToLong(NodeBackup::startedAtMs).min().orElseThrow();
-    return ShownTime.of(startedAtMs, ZoneId.systemDefault());
+    return ShownTime.of(startedAtMs(), ZoneId.systemDefault());
+  }
+
+  /** Returns the same time in epoch milliseconds. */
+  public long startedAtMs() {
+    return nodes.stream().mapToLong(NodeBackup::startedAtMs).min().orElseThrow();
   }
 
   /** Returns the size of the files of all nodes. */
@@ -40,12 +46,12 @@ public record BackupIndex(UUID clusterId, List<NodeBackup> nodes) {
     return files().mapToLong(StoredFile::lengthBytes).sum();
   }
 
-  Stream<StoredFile> files() {
+  public Stream<StoredFile> files() {
     return nodes.stream().flatMap(node -> node.files().values().stream());
   }
 
   /** Writes the index, and holds only one line of it in memory. */
-  void writeTo(OutputStream out) throws IOException {
+  public void writeTo(OutputStream out) throws IOException {
     ChecksummedText.Writer text = new ChecksummedText.Writer(out);
     text.line(VERSION);
     text.line(line(List.of(), "cluster", clusterId));
@@ -89,14 +95,19 @@ public record BackupIndex(UUID clusterId, List<NodeBackup> nodes) {
    * @throws IOException if the file is damaged or has an unknown version
    */
   static BackupIndex read(Path file) throws IOException {
-    String damaged = "The backup is damaged. " + file + " was truncated or altered: ";
     if (!ChecksummedText.isIntact(file)) {
-      throw new IOException(damaged + "it does not match its checksum.");
+      throw new DamagedBackupException(
+          file + " was truncated or altered: it does not match its checksum.");
     }
-    try (BufferedReader in = Files.newBufferedReader(file, StandardCharsets.ISO_8859_1)) {
+    return read(Files.newInputStream(file), file.toString());
+  }
+
+  /** Parses an index whose integrity has been verified, and closes the stream. */
+  public static BackupIndex read(InputStream content, String place) throws IOException {
+    try (var in = new BufferedReader(new InputStreamReader(content, StandardCharsets.ISO_8859_1))) {
       if (!VERSION.equals(in.readLine())) {
         throw new IOException(
-            file + " was written by a newer version of Sluice. Use that version.");
+            place + " was written by a newer version of Sluice. Use that version.");
       }
       UUID clusterId = UUID.fromString(nextLine(in).substring("cluster ".length()));
       List<NodeBackup> nodes = new ArrayList<>();
@@ -105,7 +116,7 @@ public record BackupIndex(UUID clusterId, List<NodeBackup> nodes) {
       }
       return new BackupIndex(clusterId, nodes);
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-      throw new IOException(damaged + e.getMessage(), e);
+      throw new DamagedBackupException(place + " was truncated or altered: " + e.getMessage());
     }
   }
 

@@ -4,7 +4,6 @@ import io.sluice.common.config.Parameters;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.Region;
-import io.sluice.confignode.core.metadata.RegionChange;
 import io.sluice.confignode.raft.StoredMetadata;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,7 +47,7 @@ public final class ClusterState {
     Path scratch = Files.createTempDirectory("sluice-metadata");
     try {
       for (var file : NodeBackup.below(metadataSource.files(), metadataLog).entrySet()) {
-        chunks.extract(file.getValue(), file.getKey(), scratch.resolve(file.getKey()));
+        chunks.extract(file.getValue(), file.getKey(), scratch.resolve(file.getKey()), bytes -> {});
       }
       this.metadata = new StoredMetadata(scratch.resolve(metadataLog)).image();
     } finally {
@@ -77,13 +76,8 @@ public final class ClusterState {
 
   /** Describes why the copies of the logs do not match the metadata, if they do not. */
   public Optional<String> mismatch() {
-    for (RegionChange change : metadata.databases().changes().values()) {
-      if (metadata.databases().regions().get(change.regionId()).phase() != Region.Phase.DRAINING) {
-        return Optional.of(change.text() + " is in progress");
-      }
-    }
-    if (!metadata.balance().splits().isEmpty()) {
-      return Optional.of("a log is being split");
+    if (metadata.unsettledPlacement().isPresent()) {
+      return metadata.unsettledPlacement();
     }
     Map<String, UUID> logOfRegion = new HashMap<>();
     metadata

@@ -3,6 +3,7 @@ package io.sluice.maintenance.store;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
 
 /**
@@ -45,6 +46,23 @@ public record NodeBackup(
   /** Whether the home has the node with this ID. */
   public boolean hasNode(int id) {
     return id != NO_NODE && (id == configNodeId || id == dataNodeId);
+  }
+
+  /** Adds the later copy of the ConfigNode in the same home to this copy of a DataNode. */
+  public NodeBackup and(NodeBackup configNode) {
+    return new NodeBackup(
+        configNode.configNodeId,
+        dataNodeId,
+        startedAtMs,
+        union(directories, configNode.directories),
+        union(logs, configNode.logs),
+        union(files, configNode.files));
+  }
+
+  private static <K, V> NavigableMap<K, V> union(Map<K, V> older, Map<K, V> newer) {
+    NavigableMap<K, V> both = new TreeMap<>(older);
+    both.putAll(newer);
+    return both;
   }
 
   /** Names the nodes of the home for the operator. */

@@ -22,7 +22,7 @@ public final class PrivateFiles {
   public static void createDirectories(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       createDirectories(directory.getParent());
-      Files.createDirectory(directory, mode("rwx------"));
+      Files.createDirectories(directory, mode("rwx------"));
       DurableFiles.syncFolder(directory.getParent());
     }
   }

@@ -1,6 +1,8 @@
 package io.sluice.maintenance.store;
 
 import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 
@@ -15,13 +17,21 @@ public record StoredFile(int crc32c, List<Chunk> chunks) {
    * numbers, the most significant one first.
    */
   public record Chunk(long hash0, long hash1, long hash2, long hash3, int lengthBytes) {
+    static Chunk ofContent(byte[] bytes) {
+      try {
+        return of(MessageDigest.getInstance("SHA-256").digest(bytes), bytes.length);
+      } catch (NoSuchAlgorithmException e) {
+        throw new IllegalStateException("Every Java platform has SHA-256", e);
+      }
+    }
+
     static Chunk of(byte[] hash, int lengthBytes) {
       ByteBuffer in = ByteBuffer.wrap(hash);
       return new Chunk(in.getLong(), in.getLong(), in.getLong(), in.getLong(), lengthBytes);
     }
 
     /** Returns the hash in hexadecimal. */
-    String hash() {
+    public String hash() {
       HexFormat hex = HexFormat.of();
       return hex.toHexDigits(hash0)
           + hex.toHexDigits(hash1)

@@ -93,7 +93,9 @@ class RegionCopyTest {
 
   private void assertReplays(RegionCopy copy, LogEntry load) throws IOException {
     for (Map.Entry<String, StoredFile> file : copy.files().entrySet()) {
-      backups.chunks().extract(file.getValue(), file.getKey(), folder.resolve(file.getKey()));
+      backups
+          .chunks()
+          .extract(file.getValue(), file.getKey(), folder.resolve(file.getKey()), bytes -> {});
     }
     try (RegionStore restored = open("copy")) {
       assertThat(restored.apply(1, 1, load, null)).isInstanceOf(ApplyResult.Applied.class);

@@ -87,6 +87,8 @@ statement
   | CANCEL ALL MIGRATIONS                                                                 # cancelMigrations
   | UNPIN (REGIONS | REGION INT (COMMA INT)*)                                             # unpinRegions
   | SHOW BALANCER                                                                         # showBalancer
+    | SHOW BACKUP                                                                           # showBackup
+    | START BACKUP                                                                          # startBackup
   | REMOVE (DATANODE | DATANODES) INT (COMMA INT)*                                        # removeDataNodes
   | REMOVE CONFIGNODE INT                                                                 # removeConfigNode
   | SHOW PIPESINKTYPE                                                                     # showPipeSinkTypes
@@ -294,7 +296,7 @@ keyword
   | SOFFSET | START | STATEFUL | STATELESS | STOP | STORAGE | SYSTEM | TAGS | TASK | TASKS | TEMPLATE | TEMPLATES
   | THEN | TIMEOUT | TIMESERIES | TIME_ZONE | TO | TRIGGER | TRIGGERS | TRUE | TTL | UNSET | UPSERT | URLS | USER
   | AUTHORITY | JOIN | TOKEN | TOKENS | OUTAGES | REQUEST | REQUESTS | RESET | SETTINGS
-  | ANALYZE | ESCAPE | VERBOSE | TYPE | BALANCER | CANCEL | MIGRATIONS | UNPIN | USAGE
+  | ANALYZE | ESCAPE | VERBOSE | TYPE | BACKUP | BALANCER | CANCEL | MIGRATIONS | UNPIN | USAGE
   | PROBLEMS | SILENCE | SILENCES | WEBHOOK | WEBHOOKS
   | USING | VALUES | VARIABLES | VERIFY | VERSION | WHEN | WHERE | WITH
   ;

@@ -17,6 +17,7 @@ ASC           : 'ASC' ;
 ATTRIBUTES    : 'ATTRIBUTES' ;
 AUTHORITY     : 'AUTHORITY' ;
 AVAILABLE     : 'AVAILABLE' ;
+BACKUP        : 'BACKUP' ;
 BALANCER      : 'BALANCER' ;
 BEGIN         : 'BEGIN' ;
 BETWEEN       : 'BETWEEN' ;

@@ -256,6 +256,16 @@ abstract class ClusterBuilder extends SqlGrammarBaseVisitor<Statement> {
   }
 
   @Override
+  public Statement visitShowBackup(SqlGrammar.ShowBackupContext context) {
+    return new ClusterStatement.ShowBackup();
+  }
+
+  @Override
+  public Statement visitStartBackup(SqlGrammar.StartBackupContext context) {
+    return new ClusterStatement.StartBackup();
+  }
+
+  @Override
   public Statement visitShowBalancer(SqlGrammar.ShowBalancerContext context) {
     return new ClusterStatement.ShowBalancer();
   }

@@ -50,6 +50,10 @@ public sealed interface ClusterStatement extends Statement {
 
   record ShowBalancer() implements ClusterStatement {}
 
+  record ShowBackup() implements ClusterStatement {}
+
+  record StartBackup() implements ClusterStatement {}
+
   /** REMOVE DATANODE node, ... */
   record RemoveDataNodes(List<Integer> nodes) implements ClusterStatement {}
 

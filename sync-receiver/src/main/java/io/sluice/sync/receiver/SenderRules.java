@@ -17,17 +17,20 @@ import javax.net.ssl.SSLSession;
  * @param certificates which of them may come; empty: none is asked for
  * @param denied revoked certificates, which are rejected whatever {@code certificates} says
  * @param identity judges certificates; null where there is no TLS
+ * @param closed whether all senders must wait
  */
 public record SenderRules(
     WhiteList addresses,
     boolean plain,
     CertificateList certificates,
     CertificateList denied,
-    TlsIdentity identity) {
+    TlsIdentity identity,
+    boolean closed) {
 
   /** By address alone. */
   public static SenderRules of(WhiteList addresses) {
-    return new SenderRules(addresses, true, CertificateList.NONE, CertificateList.NONE, null);
+    return new SenderRules(
+        addresses, true, CertificateList.NONE, CertificateList.NONE, null, false);
   }
 
   /**

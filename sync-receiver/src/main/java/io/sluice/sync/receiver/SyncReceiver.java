@@ -54,6 +54,12 @@ public final class SyncReceiver implements AutoCloseable {
   /** HELLOs of senders whose region has changed leaders thousands of times: 1 MiB each at most. */
   private static final int LARGE_FRAMES_MAX = 32;
 
+  /** A sender treats this as an outage, so it continues soon after the receiver opens. */
+  private static final Frame.Refused CLOSED =
+      new Frame.Refused(
+          Refusal.UNAVAILABLE,
+          "the receiver admits no sender until its operator sets sync_closed=false");
+
   private final SyncReceiverOptions options;
   private final Lane workers;
   private final SessionHost host;
@@ -155,6 +161,10 @@ public final class SyncReceiver implements AutoCloseable {
     boxes = enrolled;
   }
 
+  public boolean isClosedToSenders() {
+    return rules.closed();
+  }
+
   /** Returns whether the deny list has the certificate of a box with this name. */
   public boolean deniesBox(String name) {
     return rules.denied().matches(BoxName.subject(name));
@@ -171,6 +181,9 @@ public final class SyncReceiver implements AutoCloseable {
     InetSocketAddress sender = (InetSocketAddress) channel.remoteAddress();
     if (sender == null) {
       return null;
+    }
+    if (rules.closed()) {
+      return CLOSED;
     }
     SSLSession tls = tls(channel);
     Frame.Refused refused =

@@ -93,7 +93,8 @@ class SenderTlsTest {
                 plain,
                 CertificateList.parse(commonNames),
                 CertificateList.parse(denied),
-                cloud));
+                cloud,
+                false));
   }
 
   private void run(Optional<String> trustStore) {

@@ -54,9 +54,16 @@ final class PipeFeeds {
   void alter(PipeSpec altered) {
     if (!altered.scope().equals(spec.scope())) {
       spec = altered;
-      predecessors.putAll(feeds);
-      endFeeds();
+      renewFeeds();
     }
+  }
+
+  /**
+   * Ends all feeds. {@link #follow} starts successors, which ask the receiver for their positions.
+   */
+  void renewFeeds() {
+    predecessors.putAll(feeds);
+    endFeeds();
   }
 
   /** Ends all feeds, so that {@link #follow} starts new ones. */

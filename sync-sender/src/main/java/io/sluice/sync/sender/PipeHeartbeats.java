@@ -4,6 +4,7 @@ import io.sluice.common.config.HostPort;
 import io.sluice.common.node.NodeProblems;
 import io.sluice.common.problem.Finding;
 import io.sluice.common.problem.ProblemCode;
+import io.sluice.common.sync.BackupRounds;
 import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.sync.PipeCondition.State;
 import io.sluice.common.sync.frame.Frame;
@@ -16,6 +17,7 @@ import io.sluice.sync.sender.core.link.Allowance;
 import io.sluice.sync.sender.net.CurrentTerms;
 import io.sluice.sync.sender.net.HeartbeatLink;
 import io.sluice.sync.sender.net.KnownReceivers;
+import io.sluice.sync.sender.port.BackupListener;
 import io.sluice.sync.sender.port.PipeManagement;
 import io.sluice.sync.sender.port.SenderRuntime;
 import io.sluice.sync.sender.port.SourceRegion;
@@ -65,6 +67,7 @@ final class PipeHeartbeats {
 
   private volatile NodeProblems problems = new NodeProblems();
   private volatile PipeManagement management = PipeManagement.NONE;
+  private volatile BackupListener backups = BackupListener.NONE;
 
   PipeHeartbeats(
       SyncSender sender,
@@ -91,8 +94,13 @@ final class PipeHeartbeats {
     management = replacement;
   }
 
+  void reportBackupsTo(BackupListener listener) {
+    backups = listener;
+  }
+
   /** Follows a pipe that was started, stopped or altered. */
   void update(PipeSpec spec, CurrentTerms terms, boolean running) {
+    terms.whenBackupsAnnounced(rounds -> backups.expect(spec.number(), rounds));
     MonitoredPipe before = pipes.get(spec.number());
     if (before == null && !running && !hasRun(spec)) {
       return;
@@ -111,6 +119,7 @@ final class PipeHeartbeats {
 
   /** Makes the pipe's link report the drop and end. */
   void drop(long pipeNumber) {
+    backups.forget(pipeNumber);
     MonitoredPipe pipe = pipes.remove(pipeNumber);
     if (pipe != null) {
       pipe.dropped = true;
@@ -119,6 +128,7 @@ final class PipeHeartbeats {
 
   /** Ends the heartbeats of a pipe whose receiver does not understand them. */
   void remove(long pipeNumber) {
+    backups.forget(pipeNumber);
     Optional.ofNullable(pipes.remove(pipeNumber)).ifPresent(MonitoredPipe::disconnect);
   }
 
@@ -164,6 +174,7 @@ final class PipeHeartbeats {
     private final CurrentTerms terms;
     private volatile boolean running;
     private volatile boolean dropped;
+    private volatile Consumer<BackupRounds> awaitsAnswer = rounds -> {};
     private HeartbeatLink link;
 
     MonitoredPipe(PipeSpec spec, CurrentTerms terms, boolean running) {
@@ -236,7 +247,11 @@ final class PipeHeartbeats {
 
     @Override
     public void measure(Consumer<Measurement> result) {
-      measurements.execute(() -> result.accept(condition().and(generalFindings())));
+      measurements.execute(
+          () -> {
+            awaitsAnswer = backups.beforeHeartbeat(spec.number(), spec.scope().revision());
+            result.accept(condition().and(generalFindings()));
+          });
     }
 
     private Measurement condition() {
@@ -272,7 +287,11 @@ final class PipeHeartbeats {
     }
 
     @Override
-    public void answered() {
+    public void answered(BackupRounds reported) {
+      Consumer<BackupRounds> listener = awaitsAnswer;
+      if (!dropped) {
+        measurements.execute(() -> listener.accept(reported));
+      }
       synchronized (sender) {
         answeredInRound.add(spec.number());
         if (answeredInRound.containsAll(pipes.keySet())) {

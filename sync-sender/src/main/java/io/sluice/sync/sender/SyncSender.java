@@ -29,6 +29,7 @@ import io.sluice.sync.sender.net.OwnProcess;
 import io.sluice.sync.sender.net.PipeDrops;
 import io.sluice.sync.sender.net.ReceiverQuestions;
 import io.sluice.sync.sender.net.RegionFeed;
+import io.sluice.sync.sender.port.BackupListener;
 import io.sluice.sync.sender.port.PipeManagement;
 import io.sluice.sync.sender.port.SenderRuntime;
 import io.sluice.sync.sender.port.SourceRegion;
@@ -336,6 +337,19 @@ public final class SyncSender implements AutoCloseable {
   /** Lets the heartbeats carry the pipes' statuses and their receivers' directives. */
   public void manageBy(PipeManagement management) {
     heartbeats.manageBy(management);
+  }
+
+  /** Sets who learns about the backups of receivers. Call before the first start. */
+  public void reportBackupsTo(BackupListener listener) {
+    heartbeats.reportBackupsTo(listener);
+  }
+
+  /**
+   * Makes a pipe forget its positions and ask its receiver for them, which may have been restored.
+   */
+  public synchronized void forgetPositions(long pipeNumber) {
+    Optional.ofNullable(pipes.get(pipeNumber)).ifPresent(PipeFeeds::renewFeeds);
+    followRegions();
   }
 
   /** Makes the idle and the failing feeds of a running pipe connect now. */

@@ -4,6 +4,7 @@ import io.sluice.common.config.HostPort;
 import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.problem.Finding;
+import io.sluice.common.sync.BackupRounds;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.Coverage;
 import io.sluice.common.sync.EpochHistory;
@@ -390,6 +391,12 @@ public sealed interface Frame {
    * Precedes WELCOME: pipes have delivered the sender's log up to {@code index}. Since version 5.
    */
   record DeliveredTo(long index) implements FromReceiver {}
+
+  /**
+   * Precedes a WELCOME or a HEARTBEAT_ACK, and holds for the rest of the connection. Since version
+   * 6.
+   */
+  record Backups(BackupRounds rounds) implements FromReceiver, OfManagement {}
 
   /**
    * The content of the next changeset was written after {@code index}, whatever its range. Since

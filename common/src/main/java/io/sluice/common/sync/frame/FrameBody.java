@@ -337,6 +337,7 @@ final class FrameBody {
       case ProcessBody.LIVENESS_CHECK -> new Frame.LivenessCheck();
       case ProcessBody.ALIVE -> new Frame.Alive();
       case ManagementBody.STATUS, ManagementBody.DIRECTIVES -> ManagementBody.read(type, in);
+      case ManagementBody.BACKUPS -> ManagementBody.readBackups(in);
       case ManagementBody.INSPECTED -> ManagementBody.readInspected(in);
       case ManagementBody.PROBLEMS -> ManagementBody.readProblems(in);
       case NOTICE -> readNotice(in);

@@ -1,6 +1,8 @@
 package io.sluice.common.sync.frame;
 
 import io.sluice.common.problem.Finding;
+import io.sluice.common.sync.BackupRounds;
+import io.sluice.common.sync.SyncBytes;
 import io.sluice.common.sync.manage.AnswerTable;
 import io.sluice.common.sync.manage.ManagementBytes;
 import java.io.DataInput;
@@ -16,6 +18,7 @@ final class ManagementBody {
   static final int DIRECTIVES = 0x79;
   static final int PROBLEMS = 0x7D;
   static final int INSPECTED = 0x7E;
+  static final int BACKUPS = 0x7F;
 
   private ManagementBody() {}
 
@@ -24,6 +27,8 @@ final class ManagementBody {
       return PROBLEMS;
     } else if (frame instanceof Frame.Inspected) {
       return INSPECTED;
+    } else if (frame instanceof Frame.Backups) {
+      return BACKUPS;
     }
     return frame instanceof Frame.Status ? STATUS : DIRECTIVES;
   }
@@ -39,6 +44,10 @@ final class ManagementBody {
       out.writeLong(answer.requestId());
       out.writeShort(table.length);
       out.write(table);
+    } else if (frame instanceof Frame.Backups backups) {
+      SyncBytes.write(out, backups.rounds().history());
+      out.writeLong(backups.rounds().begun());
+      out.writeLong(backups.rounds().completed());
     } else if (frame instanceof Frame.Problems problems) {
       out.writeLong(problems.clockMs());
       out.writeInt(problems.summarySeconds());
@@ -74,5 +83,10 @@ final class ManagementBody {
     }
     in.readFully(table);
     return new Frame.Inspected(requestId, ByteBuffer.wrap(table));
+  }
+
+  static Frame readBackups(DataInput in) throws IOException {
+    return new Frame.Backups(
+        new BackupRounds(SyncBytes.readUuid(in), in.readLong(), in.readLong()));
   }
 }

@@ -12,6 +12,7 @@ import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.problem.Finding;
 import io.sluice.common.problem.ProblemCode;
+import io.sluice.common.sync.BackupRounds;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.Coverage;
 import io.sluice.common.sync.EpochHistory;
@@ -179,6 +180,7 @@ class FrameBytesTest {
     frames.put("properties", new Frame.Properties(position, ByteBuffer.wrap(new byte[] {1, 2, 3})));
     frames.put("property_warning", new Frame.PropertyWarning("skipped"));
     frames.put("delivered_to", new Frame.DeliveredTo(41));
+    frames.put("backups", new Frame.Backups(new BackupRounds(new UUID(1, 2), 4, 3)));
     frames.put("written_after", new Frame.WrittenAfter(41));
     var gap = Optional.of(new PipeCondition.Unsent(4_096, 7, 9, 2));
     frames.put(

@@ -43,6 +43,7 @@ public record ClusterImage(
     ManagementImage management,
     BalanceImage balance,
     ProblemsImage problems,
+    BackupsImage backups,
     int featureLevel,
     long catalogVersion,
     long revision) {
@@ -65,6 +66,7 @@ public record ClusterImage(
           ManagementImage.EMPTY,
           BalanceImage.EMPTY,
           ProblemsImage.EMPTY,
+          BackupsImage.EMPTY,
           FeatureLevels.OF_0_1_0,
           0,
           0);
@@ -135,6 +137,9 @@ public record ClusterImage(
     records.addAll(management.asRecords());
     records.addAll(balance.asRecords());
     records.addAll(problems.asRecords());
+    if (!backups.equals(BackupsImage.EMPTY)) {
+      records.add(new MetadataRecord.BackupsSet(backups));
+    }
     deliveredDrops.drops().forEach(drop -> records.add(new MetadataRecord.DropDelivered(drop)));
     records.add(
         new MetadataRecord.CountersSet(
@@ -231,6 +236,13 @@ public record ClusterImage(
     return next.image();
   }
 
+  ClusterImage with(BackupsImage changed) {
+    Draft next = new Draft();
+    next.backups = changed;
+    next.catalogVersion++;
+    return next.image();
+  }
+
   ClusterImage with(UsersImage changed) {
     Draft next = new Draft();
     next.users = changed;
@@ -304,6 +316,7 @@ public record ClusterImage(
     private ManagementImage management = ClusterImage.this.management;
     private BalanceImage balance = ClusterImage.this.balance;
     private ProblemsImage problems = ClusterImage.this.problems;
+    private BackupsImage backups = ClusterImage.this.backups;
     private int featureLevel = ClusterImage.this.featureLevel;
     private long catalogVersion = ClusterImage.this.catalogVersion;
     private long revision = ClusterImage.this.revision;
@@ -333,6 +346,7 @@ public record ClusterImage(
           management,
           balance,
           problems,
+          backups,
           featureLevel,
           catalogVersion,
           revision);
@@ -342,5 +356,15 @@ public record ClusterImage(
   /** Returns the unit of timestamps; milliseconds before the cluster is founded. */
   public TimePrecision precision() {
     return identity().map(Identity::precision).orElse(TimePrecision.MILLISECOND);
+  }
+
+  /** Describes a move or a split that is under way, during which no backup is consistent. */
+  public Optional<String> unsettledPlacement() {
+    for (RegionChange change : databases.changes().values()) {
+      if (databases.regions().get(change.regionId()).phase() != Region.Phase.DRAINING) {
+        return Optional.of(change.text() + " is in progress");
+      }
+    }
+    return balance.splits().isEmpty() ? Optional.empty() : Optional.of("a log is being split");
   }
 }

@@ -296,6 +296,7 @@ public sealed interface MetadataRecord {
           image.management(),
           image.balance(),
           image.problems(),
+          image.backups(),
           image.featureLevel(),
           catalogVersion,
           revision);
@@ -567,4 +568,11 @@ public sealed interface MetadataRecord {
   record MemoSet(ProblemMemo memo) implements OfProblems {}
 
   record MemoGone(String key) implements OfProblems {}
+
+  record BackupsSet(BackupsImage backups) implements MetadataRecord {
+    @Override
+    public ClusterImage replayOn(ClusterImage image) {
+      return image.with(backups);
+    }
+  }
 }

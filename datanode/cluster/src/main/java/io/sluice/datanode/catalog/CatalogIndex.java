@@ -140,6 +140,7 @@ public final class CatalogIndex {
         .setReceived(change.isSetReceived() ? change.getReceived() : before.getReceived())
         .setReceivedTtlRules(
             change.isSetReceived() ? change.getReceivedTtlRules() : before.getReceivedTtlRules())
+        .setBackups(change.isSetBackups() ? change.getBackups() : before.getBackups())
         .setRoles(change.isSetRoles() ? change.getRoles() : before.getRoles())
         .setRevoked(change.isSetRevoked() ? change.getRevoked() : before.getRevoked())
         .setQuotas(change.isSetQuotas() ? change.getQuotas() : before.getQuotas())

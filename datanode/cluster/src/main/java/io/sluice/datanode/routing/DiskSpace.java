@@ -165,6 +165,13 @@ public final class DiskSpace {
     return Math.max(0, freeBytesMin + aheadBytes() - freeBytes);
   }
 
+  /**
+   * Returns whether optional data should go. This precedes {@link #missingBytes} and any refusal.
+   */
+  public boolean isShort() {
+    return spareBytes() < memory.bytes() + 2 * aheadBytes();
+  }
+
   private long aheadBytes() {
     return Math.min(freeBytesMin, AHEAD_BYTES_MAX);
   }

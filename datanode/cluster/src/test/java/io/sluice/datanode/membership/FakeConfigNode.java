@@ -2,6 +2,9 @@ package io.sluice.datanode.membership;
 
 import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.rpc.AuthorityInfo;
+import io.sluice.common.rpc.BackupJob;
+import io.sluice.common.rpc.BackupJobResp;
+import io.sluice.common.rpc.BackupStatusResp;
 import io.sluice.common.rpc.BalancerResp;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.CatalogResp;
@@ -574,6 +577,21 @@ public class FakeConfigNode implements ConfigNodeService.Iface {
 
   @Override
   public Status setReplicationFactor(List<String> databases, int factor) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Status startBackup() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public BackupStatusResp getBackupStatus() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public BackupJobResp runBackupJob(BackupJob job) {
     throw new UnsupportedOperationException();
   }
 

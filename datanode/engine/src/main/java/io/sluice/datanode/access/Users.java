@@ -77,6 +77,11 @@ public final class Users implements Credentials {
 
     /** Asks a ConfigNode now. */
     void refresh() throws StatusException;
+
+    /** Returns whether this is the user of a joined edge, and the cluster is closed to edges. */
+    default boolean mustWait(String user) {
+      return false;
+    }
   }
 
   public Users(Source source, MonotonicClock clock) {
@@ -100,6 +105,10 @@ public final class Users implements Credentials {
     if (account.isEmpty()) {
       limiter.failed(user, address);
       throw new StatusException(StatusCode.WRONG_PASSWORD, WRONG);
+    }
+    if (source.mustWait(user)) {
+      throw new StatusException(
+          StatusCode.NO_PERMISSION, "The user of an edge cannot log in while sync_closed is true.");
     }
     limiter.succeeded(user, address);
     requireConfirmed();

@@ -80,6 +80,8 @@ public final class StatementNeeds {
           Map.entry(ClusterStatement.MigrateRegions.class, Need.of(Privilege.MAINTAIN)),
           Map.entry(ClusterStatement.CancelMigrations.class, Need.of(Privilege.MAINTAIN)),
           Map.entry(ClusterStatement.UnpinRegions.class, Need.of(Privilege.MAINTAIN)),
+          Map.entry(ClusterStatement.ShowBackup.class, Need.of(Privilege.MAINTAIN)),
+          Map.entry(ClusterStatement.StartBackup.class, Need.of(Privilege.MAINTAIN)),
           Map.entry(ClusterStatement.ShowBalancer.class, Need.of(Operation.SHOW_CLUSTER)),
           Map.entry(ClusterStatement.ShowUsage.class, Need.of(Operation.SHOW_CLUSTER)),
           Map.entry(ClusterStatement.RemoveDataNodes.class, Need.of(Privilege.MAINTAIN)),

@@ -77,6 +77,8 @@ class StatementNeedsTest {
           "SHOW DATANODES | -",
           "SHOW CONFIGNODES | READ_TIMESERIES",
           "SHOW REGIONS | READ_TIMESERIES",
+          "SHOW BACKUP | MAINTAIN",
+          "START BACKUP | MAINTAIN",
           "SHOW BALANCER | READ_TIMESERIES",
           "SHOW VARIABLES | READ_TIMESERIES",
           "SHOW USAGE | READ_TIMESERIES",

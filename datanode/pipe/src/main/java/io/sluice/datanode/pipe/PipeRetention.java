@@ -25,6 +25,7 @@ final class PipeRetention implements PipeFloors {
   private final BooleanSupplier pipesKnown;
   private final BooleanSupplier pipesComplete;
   private final PipeBacklog backlog;
+  private final BackupHolds holds;
   private final SwapMonitor swaps;
 
   /**
@@ -40,12 +41,14 @@ final class PipeRetention implements PipeFloors {
       BooleanSupplier pipesKnown,
       BooleanSupplier pipesComplete,
       PipeBacklog backlog,
+      BackupHolds holds,
       SwapMonitor swaps) {
     this.regions = regions;
     this.shipped = shipped;
     this.pipesKnown = pipesKnown;
     this.pipesComplete = pipesComplete;
     this.backlog = backlog;
+    this.holds = holds;
     this.swaps = swaps;
   }
 
@@ -70,12 +73,13 @@ final class PipeRetention implements PipeFloors {
 
   private PipeFloor floor(Shipped pipe, LocalRegion region) {
     return PipeFloor.of(
-        region.image(),
-        pipe.pipeNumber(),
-        pipe.position(),
-        pipe.begunTo(),
-        pipe.deletions(),
-        swaps.unmerged(pipe, region));
+            region.image(),
+            pipe.pipeNumber(),
+            pipe.position(),
+            pipe.begunTo(),
+            pipe.deletions(),
+            swaps.unmerged(pipe, region))
+        .keepingAfter(holds.keptAfter(pipe.pipeNumber(), region.id()));
   }
 
   @Override

@@ -53,6 +53,9 @@ public final class PipeService implements AutoCloseable {
   /** How often new leaderships are looked for, so that running pipes ship these regions too. */
   private static final long WATCH_MS = 250;
 
+  /** Leaves compaction the time to remove the files that were given up. */
+  private static final long MAKE_ROOM_MS = 2_000;
+
   private static final int LOADERS = 4;
   private static final long CLOSE_WAIT_MS = 5_000;
 
@@ -66,6 +69,7 @@ public final class PipeService implements AutoCloseable {
   private final PipeBaselines baselines;
   private final PipeTableHolder table;
   private final PipeBacklog backlog;
+  private final BackupHolds holds;
   private final SwapMonitor swaps;
   private final SelectionCheck selections;
   private final PipeFloors floors;
@@ -133,6 +137,14 @@ public final class PipeService implements AutoCloseable {
     history = new HistoryFetch(sender, clusterRegions, files.writer(), parts);
     upload = new HistoryUpload(sender, clusterRegions);
     backlog = new PipeBacklog(sources::led, sender::shipped, clock);
+    holds =
+        new BackupHolds(
+            localRegions,
+            sender,
+            clusterRegions::catalog,
+            options.folder().resolve("backup-holds"),
+            clock);
+    sender.reportBackupsTo(holds);
     table = openTable(options, baselines, clock);
     receivers =
         new PipeReceivers(
@@ -140,11 +152,12 @@ public final class PipeService implements AutoCloseable {
     swaps = new SwapMonitor(localRegions, sender, files, receivers, clock);
     floors =
         new PipeRetention(
-            localRegions, sender::shipped, table::inForce, table::complete, backlog, swaps);
+            localRegions, sender::shipped, table::inForce, table::complete, backlog, holds, swaps);
     selections =
         new SelectionCheck(
             table::runningPipes, localRegions, clusterRegions, sender::reportGeneral, clock);
     watch.repeat(WATCH_MS, WATCH_MS, this::watch);
+    watch.repeat(MAKE_ROOM_MS, MAKE_ROOM_MS, holds::makeRoom);
   }
 
   private PipeTableHolder openTable(
@@ -224,6 +237,11 @@ public final class PipeService implements AutoCloseable {
   /** What pipes have yet to send of the regions led here. */
   public PipeBacklog backlog() {
     return backlog;
+  }
+
+  /** Returns what is kept for the backups of receivers. */
+  public BackupHolds holds() {
+    return holds;
   }
 
   /** Applies a new configuration at once. */

@@ -48,7 +48,7 @@ class PipeRetentionTest {
 
   private static List<PipeFloor> floors(PipeNode node, boolean tableComplete) {
     return new PipeRetention(
-            node.host(), region -> List.of(), () -> true, () -> tableComplete, null, null)
+            node.host(), region -> List.of(), () -> true, () -> tableComplete, null, null, null)
         .of(node.regions().get(0).id())
         .orElseThrow();
   }

@@ -30,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +50,7 @@ public final class JoinAnswers {
   private final CatalogCache catalog;
   private final SenderUsers logins;
   private final Predicate<String> denied;
+  private final BooleanSupplier closed;
 
   /**
    * Creates the answers of one DataNode; {@code logins} limits the rate of wrong tokens, and {@code
@@ -59,8 +61,10 @@ public final class JoinAnswers {
       ConfigNodeClient configNode,
       CatalogCache catalog,
       SenderUsers logins,
-      Predicate<String> denied) {
+      Predicate<String> denied,
+      BooleanSupplier closed) {
     this.denied = denied;
+    this.closed = closed;
     this.authority = authority;
     this.configNode = configNode;
     this.catalog = catalog;
@@ -69,6 +73,11 @@ public final class JoinAnswers {
 
   /** Answers a request from {@code address}, whose TLS handshake has shown {@code peer}. */
   JoinMessage answer(JoinMessage request, Optional<X509Certificate> peer, String address) {
+    if (closed.getAsBoolean()) {
+      return JoinMessage.of(
+          JoinMessage.Type.RETRY,
+          "The cloud admits no edge until its operator sets sync_closed=false.");
+    }
     try {
       X509Certificate trusted = authority.authority();
       if (request.type() == JoinMessage.Type.AUTHORITY_WANTED) {

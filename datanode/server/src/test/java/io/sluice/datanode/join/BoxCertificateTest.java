@@ -142,7 +142,7 @@ class BoxCertificateTest {
   }
 
   private JoinMessage renew(X509Certificate shown) {
-    return new JoinAnswers(cloud, null, null, SenderUsers.NONE, name -> false)
+    return new JoinAnswers(cloud, null, null, SenderUsers.NONE, name -> false, () -> false)
         .answer(JoinMessage.of(JoinMessage.Type.RENEW), Optional.of(shown), "127.0.0.1");
   }
 

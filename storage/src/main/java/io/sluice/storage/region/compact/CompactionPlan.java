@@ -212,7 +212,8 @@ public final class CompactionPlan {
       return floors.stream().noneMatch(floor -> zone(floor, file) == Zone.BEGUN);
     }
     // A transfer may begin before the merge does, and the true position may be further.
-    return (!file.loaded() || file.end() <= settledIndex) && receivedByAll(file);
+    return (!file.loaded() || file.end() <= settledIndex)
+        && floors.stream().allMatch(floor -> file.end() <= floor.position());
   }
 
   private boolean together(SealedFile older, SealedFile newer) {
@@ -239,13 +240,15 @@ public final class CompactionPlan {
 
   private enum Zone {
     RECEIVED,
+    /** Received, but not yet in a backup of the receiver. */
+    KEPT,
     BEGUN,
     AHEAD
   }
 
   private static Zone zone(PipeFloor floor, SealedFile file) {
     if (file.end() <= floor.position()) {
-      return Zone.RECEIVED;
+      return file.end() <= floor.backedUpTo() ? Zone.RECEIVED : Zone.KEPT;
     }
     // A pipe that streams may be inside a file's range.
     return Math.min(file.end(), file.start() + 1) <= floor.begunTo() ? Zone.BEGUN : Zone.AHEAD;

@@ -18,9 +18,21 @@ import java.util.stream.LongStream;
  *     while the pipe has skipped points that it is to send later
  * @param unmerged ends of files that must not be merged, because the pipe needs to compare them
  *     with the points that they overwrite
+ * @param backedUpTo a restored receiver would need the files that end above this index again
  */
 public record PipeFloor(
-    long position, long begunTo, boolean deletions, long deliveredTo, Set<Long> unmerged) {
+    long position,
+    long begunTo,
+    boolean deletions,
+    long deliveredTo,
+    Set<Long> unmerged,
+    long backedUpTo) {
+  /** Creates the floor of a pipe whose receiver has no scheduled backups. */
+  public PipeFloor(
+      long position, long begunTo, boolean deletions, long deliveredTo, Set<Long> unmerged) {
+    this(position, begunTo, deletions, deliveredTo, unmerged, Long.MAX_VALUE);
+  }
+
   /** Creates the floor of a pipe that has skipped nothing. */
   public PipeFloor(long position, long begunTo, boolean deletions) {
     this(position, begunTo, deletions, position, Set.of());
@@ -48,5 +60,11 @@ public record PipeFloor(
     LongStream.concat(deferrals.mergeBounds(position), LongStream.of(position, begunTo))
         .forEach(bound -> image.firstFileAfter(bound).ifPresent(file -> borders.add(file.end())));
     return new PipeFloor(position, position, deletions, deliveredTo, borders);
+  }
+
+  /** Returns this floor for a receiver whose last backup reaches only to {@code index}. */
+  public PipeFloor keepingAfter(long index) {
+    return new PipeFloor(
+        position, begunTo, deletions, Math.min(deliveredTo, index), unmerged, index);
   }
 }

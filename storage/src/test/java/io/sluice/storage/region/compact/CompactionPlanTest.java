@@ -94,6 +94,15 @@ class CompactionPlanTest {
   }
 
   @Test
+  void filesInNoBackupAreMergedButKeepTheirDeletedPoints() {
+    PipeFloor kept = new PipeFloor(200, 200, false).keepingAfter(20);
+    assertThat(plan(equalFiles(20), kept)).contains(new Compact(20, 200, false));
+    Change deletion =
+        new Change.PointsHidden("root.x.d", List.of("s"), new Hidden(TimeRange.ALL, 85));
+    assertThat(plan(equalFiles(20).replay(deletion), kept)).contains(new Compact(80, 200, false));
+  }
+
+  @Test
   void aPipeWithoutDeletionsGetsWhatItHasNotSentAsItWasWritten() {
     PipeFloor away = new PipeFloor(0, 0, false);
     assertThat(plan(equalFiles(MANY), away))

@@ -3,7 +3,9 @@ package io.sluice.sync.receiver.net;
 import io.netty.channel.Channel;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.sluice.common.config.HostPort;
+import io.sluice.common.sync.BackupRounds;
 import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.frame.Refusal;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +25,8 @@ final class HeartbeatResponder {
 
   /** The addresses that the sender has been told on this connection. */
   private List<HostPort> named = List.of();
+
+  private BackupRounds reported = BackupRounds.NONE;
 
   HeartbeatResponder(
       SessionHost host,
@@ -45,6 +49,11 @@ final class HeartbeatResponder {
     if (refused != null) {
       replies.sendAndClose(refused);
       return false;
+    }
+    BackupRounds backups = host.cluster().backups();
+    if (!backups.equals(reported) && replies.version() >= Opening.VERSION_6) {
+      replies.send(new Frame.Backups(backups));
+      reported = backups;
     }
     List<HostPort> addresses = host.cluster().clientAddresses();
     var ack = new Frame.HeartbeatAck(addresses.equals(named) ? List.of() : addresses);

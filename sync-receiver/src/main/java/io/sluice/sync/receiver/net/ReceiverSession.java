@@ -1,6 +1,7 @@
 package io.sluice.sync.receiver.net;
 
 import io.netty.buffer.ByteBuf;
+import io.sluice.common.sync.BackupRounds;
 import io.sluice.common.sync.PipeId;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.Source;
@@ -410,6 +411,10 @@ public final class ReceiverSession {
     }
     if (opened.deliveredTo() > checkpoint.position() && replies.version() >= Opening.VERSION_5) {
       replies.send(new Frame.DeliveredTo(opened.deliveredTo()));
+    }
+    BackupRounds backups = host.cluster().backups();
+    if (backups.isScheduled() && replies.version() >= Opening.VERSION_6) {
+      replies.send(new Frame.Backups(backups));
     }
     checkpoint
         .coverages()

@@ -1,6 +1,7 @@
 package io.sluice.sync.receiver.port;
 
 import io.sluice.common.config.HostPort;
+import io.sluice.common.sync.BackupRounds;
 import io.sluice.common.sync.Source;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeScale;
@@ -64,6 +65,11 @@ public interface TargetCluster {
   /** Returns whether all nodes can read a checkpoint with coverages. Does not block. */
   default boolean storesCoverages() {
     return true;
+  }
+
+  /** Returns how far the scheduled backups have come. Does not block. */
+  default BackupRounds backups() {
+    return BackupRounds.NONE;
   }
 
   /** Where the tags, attributes and aliases of a source go. */

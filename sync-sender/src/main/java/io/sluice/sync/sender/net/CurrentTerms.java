@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.sluice.common.config.HostPort;
+import io.sluice.common.sync.BackupRounds;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.sync.sender.budget.BudgetState;
 import io.sluice.sync.sender.budget.LinkGovernor;
@@ -45,6 +46,7 @@ public final class CurrentTerms {
   private volatile TimePrecision precision = TimePrecision.MILLISECOND;
   private volatile SinkTerms terms;
   private volatile boolean iotdb;
+  private volatile Consumer<BackupRounds> backupsAnnounced = rounds -> {};
   private volatile Optional<PipeDrops> drops = Optional.empty();
   private volatile Consumer<HostPort> openingIgnored = address -> {};
 
@@ -123,6 +125,15 @@ public final class CurrentTerms {
 
   void openingIgnored(HostPort address) {
     openingIgnored.accept(address);
+  }
+
+  /** Sets the listener for sessions with a receiver that has scheduled backups. */
+  public void whenBackupsAnnounced(Consumer<BackupRounds> listener) {
+    backupsAnnounced = listener;
+  }
+
+  void backupsAnnounced(BackupRounds rounds) {
+    backupsAnnounced.accept(rounds);
   }
 
   /** Makes new connections name this process. */

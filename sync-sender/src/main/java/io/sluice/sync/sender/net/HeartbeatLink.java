@@ -3,6 +3,7 @@ package io.sluice.sync.sender.net;
 import io.netty.channel.EventLoop;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.problem.ProblemCode;
+import io.sluice.common.sync.BackupRounds;
 import io.sluice.common.sync.PipeCondition;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Opening;
@@ -54,7 +55,7 @@ public final class HeartbeatLink {
     int summarySeconds();
 
     /** Handles the receiver's answer to a heartbeat. */
-    void answered();
+    void answered(BackupRounds backups);
 
     /** Measures the condition, and passes it to {@code result} on any thread. */
     void measure(Consumer<Measurement> result);
@@ -96,6 +97,9 @@ public final class HeartbeatLink {
 
   /** The state when the latest heartbeat was sent; null before the first one. */
   private PipeCondition.State sentState;
+
+  /** What the receiver has reported on the present connection. */
+  private BackupRounds backups = BackupRounds.NONE;
 
   private boolean first = true;
   private boolean provisional;
@@ -301,6 +305,8 @@ public final class HeartbeatLink {
       answered(ack);
     } else if (frame instanceof Frame.Shared shared && receiver != null) {
       pipe.overwritten(shared);
+    } else if (frame instanceof Frame.Backups report && receiver != null) {
+      backups = report.rounds();
     } else if (frame instanceof Frame.Directives directives && receiver != null) {
       pipe.directed(receiver, directives.open());
     } else if (frame.equals(SenderIntroduction.UNSUPPORTED)) {
@@ -335,7 +341,9 @@ public final class HeartbeatLink {
   private void answered(Frame.HeartbeatAck ack) {
     schedule.answered(introduction.interval());
     reception = Reception.ACCEPTED;
-    pipe.answered();
+    if (!closed) {
+      pipe.answered(backups);
+    }
     caller.succeeded();
     caller.handshakeEnded();
     health = Health.NORMAL;
@@ -376,6 +384,7 @@ public final class HeartbeatLink {
     caller.handshakeEnded();
     connection = null;
     used = false;
+    backups = BackupRounds.NONE;
     problemFrames.forget();
     answerFrames.disconnected();
     receiver = null;

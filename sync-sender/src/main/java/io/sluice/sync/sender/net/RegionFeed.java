@@ -479,6 +479,9 @@ public final class RegionFeed implements Feed {
         && event instanceof FeedEvent.Received received
         && received.frame() instanceof Frame.KnownCoverage known) {
       notes.received(known);
+    } else if (event instanceof FeedEvent.Received received
+        && received.frame() instanceof Frame.Backups backups) {
+      terms.backupsAnnounced(backups.rounds());
     } else if (sender == connection) {
       if (event instanceof FeedEvent.Received received) {
         noteRows(received.frame());

@@ -3,9 +3,12 @@ package io.sluice.datanode.internal.server;
 import static io.sluice.datanode.internal.server.StatusAnswers.answer;
 import static io.sluice.datanode.internal.server.StatusAnswers.done;
 
+import io.sluice.common.backup.BackupJobs;
 import io.sluice.common.node.NodeConfiguration;
 import io.sluice.common.node.NodeProblems;
 import io.sluice.common.rpc.BackgroundTasksResp;
+import io.sluice.common.rpc.BackupJob;
+import io.sluice.common.rpc.BackupJobResp;
 import io.sluice.common.rpc.ChangeRegionMembersReq;
 import io.sluice.common.rpc.ContinuousQueryRun;
 import io.sluice.common.rpc.ContinuousQueryRunResp;
@@ -56,6 +59,7 @@ public final class InternalService extends RegionCalls {
 
   private final Identity identity;
   private final Ports ports;
+  private final BackupJobs backups;
   private final DroppedRegions dropped;
   private final Lane.Timer sweeper;
 
@@ -104,6 +108,7 @@ public final class InternalService extends RegionCalls {
     super(ports.local(), ports.peers(), options.scansMax(), options.scanIdleMsMax(), clock);
     this.identity = identity;
     this.ports = ports;
+    this.backups = new BackupJobs(ports.configuration()::running);
     this.dropped = new DroppedRegions(ports.local(), ports.pipes());
     this.sweeper = scheduler.repeat(options.sweepEveryMs(), options.sweepEveryMs(), this::sweep);
   }
@@ -232,6 +237,11 @@ public final class InternalService extends RegionCalls {
   @Override
   public boolean callBack(int nodeId) {
     return ports.peers().reaches(nodeId);
+  }
+
+  @Override
+  public BackupJobResp runBackupJob(BackupJob job) {
+    return backups.run(job);
   }
 
   @Override

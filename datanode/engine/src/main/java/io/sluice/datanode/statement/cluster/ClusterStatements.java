@@ -81,6 +81,9 @@ public final class ClusterStatements {
     if (MembershipStatements.handles(statement)) {
       return membership.execute(statement);
     }
+    if (BackupStatements.handles(statement)) {
+      return new BackupStatements(configNode).execute(statement, zone);
+    }
     if (BalancerStatements.handles(statement)) {
       return new BalancerStatements(configNode).execute(statement);
     }

@@ -3,6 +3,7 @@ package io.sluice.datanode.pipe.incoming;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.rpc.BackupRoundsInfo;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.CreateDatabaseReq;
 import io.sluice.common.rpc.DataNodeLocation;
@@ -10,6 +11,7 @@ import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.BackupRounds;
 import io.sluice.common.sync.Source;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.TimePrecision;
@@ -125,6 +127,15 @@ public final class CatalogTargets implements TargetCluster {
   @Override
   public TargetProperties properties(Source source, String database) {
     return new CatalogProperties(regions, calls, source, database);
+  }
+
+  @Override
+  public BackupRounds backups() {
+    BackupRoundsInfo rounds = regions.catalog().getBackups();
+    return rounds == null || rounds.getHistory().isEmpty()
+        ? BackupRounds.NONE
+        : new BackupRounds(
+            UUID.fromString(rounds.getHistory()), rounds.getBegun(), rounds.getCompleted());
   }
 
   @Override

@@ -1,0 +1,230 @@
+package io.sluice.confignode.controller;
+
+import io.sluice.common.config.BackupParameters;
+import io.sluice.common.config.Parameter;
+import io.sluice.common.file.FileTrouble;
+import io.sluice.common.net.InternalClients;
+import io.sluice.common.problem.Durations;
+import io.sluice.common.problem.Finding;
+import io.sluice.common.problem.ProblemCode;
+import io.sluice.common.rpc.BackupStatusResp;
+import io.sluice.common.rpc.ConfigNodeService;
+import io.sluice.common.rpc.Status;
+import io.sluice.common.status.StatusCode;
+import io.sluice.common.status.StatusException;
+import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.WallClock;
+import io.sluice.confignode.controller.Reconciler.Outcome;
+import io.sluice.confignode.core.backup.BackupSchedule;
+import io.sluice.confignode.core.command.BackupCommand;
+import io.sluice.confignode.core.metadata.BackupsImage;
+import io.sluice.confignode.core.metadata.ClusterImage;
+import io.sluice.confignode.raft.NotLeadingException;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Backs the cluster up whenever its {@link BackupSchedule} says so, and reports on that (ADR 99).
+ * Thread-safe.
+ */
+public final class ScheduledBackups implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ScheduledBackups.class);
+
+  private final LeaderContext context;
+  private final Supplier<Map<String, String>> settings;
+  private final InternalClients<ConfigNodeService.Client> configNodes;
+  private final MonotonicClock clock;
+  private final WallClock wallClock;
+  private final BackupSchedule schedule = new BackupSchedule();
+
+  /** What a due backup does or waits for. */
+  private volatile Optional<String> activity = Optional.empty();
+
+  private volatile boolean closed;
+
+  ScheduledBackups(
+      LeaderContext context,
+      LeaderTasks.Options options,
+      MonotonicClock clock,
+      WallClock wallClock) {
+    this.context = context;
+    this.settings = options.settings();
+    this.configNodes =
+        new InternalClients<>(
+            new ConfigNodeService.Client.Factory(),
+            options.tls(),
+            options.callTimeoutMs(),
+            options.callTimeoutMs());
+    this.clock = clock;
+    this.wallClock = wallClock;
+  }
+
+  void tick() {
+    if (context.image().backups().isScheduled() || !target().isEmpty()) {
+      context.tasks().start("The backup", this::step);
+    }
+  }
+
+  private Outcome step() throws StatusException, NotLeadingException, InterruptedException {
+    ClusterImage image = context.image();
+    String target = target();
+    UUID access = BackupSchedule.access(image, target);
+    if (target.isEmpty()) {
+      context.decide(new BackupCommand.Stop());
+    } else if (schedule.isDue(
+        image.backups(), access, intervalMs(), wallClock.nowMs(), clock.nowMs())) {
+      context.decide(new BackupCommand.Begin());
+      Optional<String> obstacle = obstacle(image);
+      activity =
+          obstacle.map(reason -> "Waiting because " + reason).or(() -> Optional.of("Starting"));
+      if (obstacle.isPresent()) {
+        return Outcome.waiting(obstacle.get());
+      }
+      attempt(target, access);
+    }
+    activity = Optional.empty();
+    return Outcome.DONE;
+  }
+
+  private Optional<String> obstacle(ClusterImage image) {
+    // The ConfigNode of a standalone process starts before its DataNode.
+    return context.health().up(image.nodes().dataNodes().keySet()).stream()
+            .noneMatch(node -> context.health().report(node).isPresent())
+        ? Optional.of("no DataNode is running")
+        : image.unsettledPlacement();
+  }
+
+  private void attempt(String target, UUID access)
+      throws StatusException, NotLeadingException, InterruptedException {
+    schedule.begun();
+    try {
+      var attempt =
+          new BackupAttempt(
+              context.image(), access, wallClock.nowMs(), context.calls(), configNodes);
+      while (!closed && target().equals(target)) {
+        activity = Optional.of("Copying " + attempt.node());
+        Optional<BackupsImage.Completed> backup = attempt.advance();
+        if (backup.isPresent()) {
+          completed(backup.get());
+          return;
+        }
+      }
+    } catch (IOException e) {
+      failed(FileTrouble.textOf(e));
+    }
+  }
+
+  private void completed(BackupsImage.Completed backup)
+      throws StatusException, NotLeadingException, InterruptedException {
+    context.decide(new BackupCommand.Complete(backup));
+    schedule.succeeded(clock.nowMs());
+    LOG.info(
+        "Backup {} is complete: {} bytes, for which {} were uploaded",
+        backup.number(),
+        backup.sizeBytes(),
+        backup.uploadedBytes());
+    if (!backup.damage().isEmpty()) {
+      LOG.warn("Backup {} has found that {}", backup.number(), backup.damage());
+    }
+  }
+
+  private void failed(String reason)
+      throws StatusException, NotLeadingException, InterruptedException {
+    schedule.failed(clock.nowMs());
+    if (!closed && !reason.equals(context.image().backups().failure())) {
+      LOG.warn("The backup has failed and will be repeated. {}", reason);
+      context.decide(new BackupCommand.Fail(reason));
+    }
+  }
+
+  /** Executes START BACKUP. */
+  public void request() throws StatusException {
+    if (target().isEmpty()) {
+      throw new StatusException(
+          StatusCode.EXECUTE_ERROR,
+          "Cannot start a backup because backup_target is not set. See docs/operate/backup.md.");
+    }
+    schedule.request();
+    tick();
+  }
+
+  /** Returns whether a backup is running or waiting to begin. */
+  boolean isActive() {
+    return activity.isPresent();
+  }
+
+  /** Returns the row of SHOW BACKUP. */
+  public BackupStatusResp status() {
+    Optional<String> doing =
+        schedule.isRequested() ? Optional.of(activity.orElse("Starting")) : activity;
+    BackupsImage backups = context.image().backups();
+    var row = new BackupStatusResp(new Status(StatusCode.SUCCESS, "")).setTarget(target());
+    backups
+        .last()
+        .ifPresent(
+            last ->
+                row.setNumber(last.number())
+                    .setStartedAtMs(last.startedAtMs())
+                    .setSizeBytes(last.sizeBytes())
+                    .setUploadedBytes(last.uploadedBytes()));
+    if (row.getTarget().isEmpty()) {
+      return row.setState("OFF").setMessage("backup_target is not set");
+    }
+    if (!backups.failure().isEmpty()) {
+      return row.setState(doing.isPresent() ? "RETRYING" : "FAILED")
+          .setMessage(doing.map(now -> now + ". Last failure: ").orElse("") + backups.failure());
+    }
+    return doing.isPresent() || backups.last().isEmpty()
+        ? row.setState("RUNNING").setMessage(doing.orElse("Starting"))
+        : row.setState("OK").setMessage(backups.last().get().damage());
+  }
+
+  List<Finding> findings() {
+    BackupsImage backups = context.image().backups();
+    if (!backups.isScheduled()) {
+      return List.of();
+    }
+    long overdueMs = BackupSchedule.overdueMs(intervalMs());
+    boolean overdue = wallClock.nowMs() - backups.unprotectedSinceMs() > overdueMs;
+    return Stream.of(
+            new Finding(ProblemCode.BACKUP_FAILED, backups.failure()),
+            new Finding(
+                ProblemCode.BACKUP_DAMAGED,
+                backups.last().map(BackupsImage.Completed::damage).orElse("")),
+            new Finding(
+                ProblemCode.BACKUP_OVERDUE,
+                overdue
+                    ? "there is no complete backup of the last " + Durations.roughly(overdueMs)
+                    : ""))
+        .filter(finding -> !finding.text().isEmpty())
+        .map(Finding::sanitized)
+        .toList();
+  }
+
+  private String target() {
+    return setting(BackupParameters.TARGET);
+  }
+
+  private long intervalMs() {
+    return setting(BackupParameters.INTERVAL).toMillis();
+  }
+
+  private <T> T setting(Parameter<T> parameter) {
+    return parameter
+        .type()
+        .parse(settings.get().getOrDefault(parameter.key(), parameter.defaultText()));
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    configNodes.close();
+  }
+}

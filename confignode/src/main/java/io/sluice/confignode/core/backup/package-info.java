@@ -1,0 +1,2 @@
+/** When a cluster is backed up. */
+package io.sluice.confignode.core.backup;

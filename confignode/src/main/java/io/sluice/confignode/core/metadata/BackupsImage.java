@@ -1,0 +1,57 @@
+package io.sluice.confignode.core.metadata;
+
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * The state of the scheduled backups. Immutable.
+ *
+ * @param restore chosen at random by the latest restore of the cluster
+ * @param sinceMs when the schedule was switched on; 0 while it is off
+ * @param begun the latest round. It lasts, through any number of attempts, until a backup is
+ *     complete.
+ * @param failure why the latest attempt has failed; empty if it has not
+ */
+public record BackupsImage(
+    Optional<UUID> restore, long sinceMs, long begun, Optional<Completed> last, String failure) {
+  public static final BackupsImage EMPTY =
+      new BackupsImage(Optional.empty(), 0, 0, Optional.empty(), "");
+
+  /**
+   * The backup that has ended a round.
+   *
+   * @param access a fingerprint of its target and of who had access when it began
+   * @param damage what it has found wrong in the target; empty for nothing
+   */
+  public record Completed(
+      long round,
+      int number,
+      long startedAtMs,
+      UUID access,
+      long sizeBytes,
+      long uploadedBytes,
+      String damage) {}
+
+  public boolean isScheduled() {
+    return sinceMs != 0;
+  }
+
+  /** Tells this cluster from the other copies that were restored from its backups. */
+  public UUID history(UUID cluster) {
+    return restore.orElse(cluster);
+  }
+
+  public long completed() {
+    return last.map(Completed::round).orElse(0L);
+  }
+
+  /** Returns the time from which on writes may be in no backup. */
+  public long unprotectedSinceMs() {
+    return last.map(Completed::startedAtMs).orElse(sinceMs);
+  }
+
+  /** Returns the state of a cluster that was restored with this one. */
+  public BackupsImage restored(UUID id) {
+    return new BackupsImage(Optional.of(id), sinceMs, 0, Optional.empty(), "");
+  }
+}

@@ -1,0 +1,34 @@
+package io.sluice.confignode.service;
+
+import io.sluice.common.backup.BackupJobs;
+import io.sluice.common.node.NodeConfiguration;
+import io.sluice.common.rpc.BackupJob;
+import io.sluice.common.rpc.BackupJobResp;
+import io.sluice.common.rpc.BackupStatusResp;
+import io.sluice.common.rpc.Status;
+import io.sluice.confignode.raft.MetadataGroup;
+
+/** Calls about scheduled backups. */
+abstract class BackupCalls extends ProblemCalls {
+  private final BackupJobs jobs;
+
+  BackupCalls(LeaderCalls leading, NodeConfiguration own, MetadataGroup metadata) {
+    super(leading, own, metadata);
+    this.jobs = new BackupJobs(own::running);
+  }
+
+  @Override
+  public Status startBackup() {
+    return leading.run(leader -> leader.backups().request());
+  }
+
+  @Override
+  public BackupStatusResp getBackupStatus() {
+    return leading.answer(leader -> leader.backups().status(), BackupStatusResp::new);
+  }
+
+  @Override
+  public BackupJobResp runBackupJob(BackupJob job) {
+    return jobs.run(job);
+  }
+}

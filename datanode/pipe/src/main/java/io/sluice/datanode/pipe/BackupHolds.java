@@ -1,0 +1,186 @@
+package io.sluice.datanode.pipe;
+
+import io.sluice.common.rpc.Catalog;
+import io.sluice.common.rpc.SpaceQuotaInfo;
+import io.sluice.common.sync.BackupRounds;
+import io.sluice.common.time.MonotonicClock;
+import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.region.replica.LocalRegion;
+import io.sluice.storage.region.replica.LocalRegions;
+import io.sluice.sync.sender.SyncSender;
+import io.sluice.sync.sender.core.BackupHold;
+import io.sluice.sync.sender.port.BackupListener;
+import io.sluice.sync.sender.report.Shipped;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Keeps delivered files until their receivers have backed them up, as long as there is room for
+ * them (ADR 100). Thread-safe.
+ */
+public final class BackupHolds implements BackupListener {
+  /** A position that only advances is not worth a write to flash memory at each heartbeat. */
+  private static final long SAVE_INTERVAL_MS = 600_000;
+
+  /**
+   * While space is short, each call of {@link #makeRoom} gives up this fraction of the kept files.
+   */
+  private static final int GIVEN_UP_PART = 8;
+
+  private static final double QUOTA_SHARE_MAX = 0.8;
+
+  private final LocalRegions regions;
+  private final SyncSender sender;
+  private final Supplier<Catalog> catalog;
+  private final BackupHoldsFile file;
+  private final MonotonicClock clock;
+  private final Map<Long, BackupHold> holds;
+
+  /**
+   * By region, the log index up to which files are no longer kept although they are in no backup.
+   */
+  private volatile Map<UUID, Long> givenUp = Map.of();
+
+  private volatile BooleanSupplier diskShort = () -> false;
+  private long saveAtMs = Long.MIN_VALUE;
+
+  BackupHolds(
+      LocalRegions regions,
+      SyncSender sender,
+      Supplier<Catalog> catalog,
+      Path file,
+      MonotonicClock clock) {
+    this.regions = regions;
+    this.sender = sender;
+    this.catalog = catalog;
+    this.file = new BackupHoldsFile(file);
+    this.clock = clock;
+    this.holds = new ConcurrentHashMap<>(this.file.read());
+  }
+
+  /** Sets the condition under which the disk needs the space. */
+  public void giveUpWhile(BooleanSupplier condition) {
+    diskShort = condition;
+  }
+
+  /** Returns whether some points that are in no backup may have been removed. */
+  public boolean hasGivenUp() {
+    return !givenUp.isEmpty();
+  }
+
+  /** Returns the log index after which a pipe keeps its delivered files. */
+  long keptAfter(long pipeNumber, UUID region) {
+    return Math.max(backedUpTo(pipeNumber, region), givenUp.getOrDefault(region, 0L));
+  }
+
+  private long backedUpTo(long pipeNumber, UUID region) {
+    BackupHold hold = holds.get(pipeNumber);
+    return hold == null ? Long.MAX_VALUE : hold.backedUpTo(region);
+  }
+
+  @Override
+  public void expect(long pipeNumber, BackupRounds rounds) {
+    holds.compute(
+        pipeNumber,
+        (pipe, known) -> known == null || known.isOutdatedBy(rounds) ? BackupHold.EXPECTED : known);
+  }
+
+  @Override
+  public void forget(long pipeNumber) {
+    holds.remove(pipeNumber);
+  }
+
+  @Override
+  public Consumer<BackupRounds> beforeHeartbeat(long pipeNumber, int selectionRevision) {
+    Map<UUID, Long> positions = new HashMap<>();
+    if (holds.containsKey(pipeNumber)) {
+      for (LocalRegion region : regions.all()) {
+        sender.shipped(region.id()).stream()
+            .filter(pipe -> pipe.pipeNumber() == pipeNumber)
+            .forEach(
+                pipe ->
+                    positions.put(
+                        region.id(),
+                        Math.max(
+                            0,
+                            region.image().quarantine().deliveredTo(pipeNumber, pipe.position()))));
+      }
+    }
+    return rounds -> answered(pipeNumber, rounds, selectionRevision, positions);
+  }
+
+  private void answered(
+      long pipeNumber, BackupRounds rounds, int selectionRevision, Map<UUID, Long> positions) {
+    if (rounds.isScheduled()) {
+      expect(pipeNumber, rounds);
+    }
+    BackupHold before = holds.get(pipeNumber);
+    if (before == null) {
+      return;
+    }
+    if (before.isOutdatedBy(rounds) || !rounds.isScheduled()) {
+      sender.forgetPositions(pipeNumber);
+    }
+    BackupHold after = before.after(rounds, selectionRevision, positions);
+    holds.computeIfPresent(pipeNumber, (pipe, old) -> rounds.isScheduled() ? after : null);
+    if (after.isWorthSaving(before) || (!after.equals(before) && clock.nowMs() >= saveAtMs)) {
+      file.write(holds);
+      saveAtMs = clock.nowMs() + SAVE_INTERVAL_MS;
+    }
+  }
+
+  /**
+   * Gives up the oldest kept files of the regions that lack space. One thread calls this regularly.
+   */
+  void makeRoom() {
+    Map<UUID, Long> next = new HashMap<>();
+    for (LocalRegion region : holds.isEmpty() ? List.<LocalRegion>of() : regions.all()) {
+      List<Shipped> pipes = sender.shipped(region.id());
+      long backedUp =
+          pipes.stream()
+              .mapToLong(pipe -> backedUpTo(pipe.pipeNumber(), region.id()))
+              .reduce(Long.MAX_VALUE, Math::min);
+      long delivered = pipes.stream().mapToLong(Shipped::position).min().orElse(0);
+      long after = Math.max(backedUp, givenUp.getOrDefault(region.id(), 0L));
+      long released =
+          diskShort.getAsBoolean() || isNearQuota(region)
+              ? endOfOldest(region, after, delivered)
+              : after;
+      if (released > backedUp) {
+        next.put(region.id(), released);
+      }
+    }
+    givenUp = next;
+  }
+
+  private static long endOfOldest(LocalRegion region, long after, long upTo) {
+    long[] ends =
+        region.image().files().stream()
+            .mapToLong(SealedFile::end)
+            .filter(end -> after < end && end <= upTo)
+            .toArray();
+    return ends.length == 0 ? after : ends[ends.length / GIVEN_UP_PART];
+  }
+
+  private boolean isNearQuota(LocalRegion region) {
+    Catalog current = catalog.get();
+    SpaceQuotaInfo quota =
+        current.isSetQuotas() ? current.getQuotas().get(region.database()) : null;
+    if (quota == null) {
+      return false;
+    }
+    long siblings =
+        current.getRegions().stream()
+            .filter(other -> other.getDatabase().equals(region.database()))
+            .count();
+    double bytes = region.image().files().stream().mapToDouble(SealedFile::lengthBytes).sum();
+    return bytes * siblings > QUOTA_SHARE_MAX * quota.getDiskBytes();
+  }
+}

@@ -1,0 +1,195 @@
+package io.sluice.maintenance.backup;
+
+import io.sluice.common.backup.BackupReport;
+import io.sluice.common.config.BackupParameters;
+import io.sluice.common.config.Parameters;
+import io.sluice.common.config.Settings;
+import io.sluice.common.node.UnfinishedCommand;
+import io.sluice.common.rpc.BackupPart;
+import io.sluice.common.time.WallClock;
+import io.sluice.confignode.core.command.KeepAccess;
+import io.sluice.confignode.core.metadata.ClusterImage;
+import io.sluice.confignode.core.metadata.MetadataRecord;
+import io.sluice.confignode.raft.KeptAccessFile;
+import io.sluice.confignode.raft.StoredMetadata;
+import io.sluice.maintenance.home.NodeHome;
+import io.sluice.maintenance.objects.DirectoryStore;
+import io.sluice.maintenance.objects.ObjectStore;
+import io.sluice.maintenance.repository.BackupKey;
+import io.sluice.maintenance.repository.Ownership;
+import io.sluice.maintenance.repository.RegularCheck;
+import io.sluice.maintenance.repository.Repository;
+import io.sluice.maintenance.repository.RepositoryRun;
+import io.sluice.maintenance.repository.RepositorySetup;
+import io.sluice.maintenance.repository.core.BackupCatalog;
+import io.sluice.maintenance.store.PrivateFiles;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** The commands that work on the repository in {@code backup_target}. */
+public record TargetCommands(Settings settings, Path conf, PrintStream out) {
+  /** {@code backup --init}. */
+  public void init() throws IOException {
+    try (ObjectStore store = openStore()) {
+      if (store instanceof DirectoryStore directory) {
+        PrivateFiles.createDirectories(directory.root());
+      }
+      if (RepositorySetup.run(store, keyFile())) {
+        giveToNodeUser(keyFile());
+        out.println(
+            "Created the key "
+                + keyFile()
+                + ". Keep a copy on another machine: without it, no backup can be restored.");
+      }
+      if (store instanceof DirectoryStore directory) {
+        giveToNodeUser(directory.root());
+      }
+      out.println(store + " is ready for backups.");
+    }
+  }
+
+  /** The command may run under sudo, but the backups run as the user of the node. */
+  private void giveToNodeUser(Path top) throws IOException {
+    Path run = settings.belowHome("run");
+    if (!"root".equals(System.getProperty("user.name")) || Files.notExists(settings.home())) {
+      return;
+    }
+    UserPrincipal user = Files.getOwner(Files.exists(run) ? run : settings.home());
+    try (Stream<Path> files = Files.walk(top, 1)) {
+      for (Path file : files.filter(file -> !Files.isSymbolicLink(file)).toList()) {
+        if (Files.getOwner(file).getName().equals("root")) {
+          Files.setOwner(file, user);
+        }
+      }
+    }
+  }
+
+  /** {@code backup --take-over}. */
+  public void takeOver(NodeHome home) throws IOException {
+    BackupCatalog.Owner owner =
+        ownerOf(
+            home,
+            metadata(home)
+                .orElseThrow(
+                    () -> new IOException("Run backup --take-over in the home of a ConfigNode.")));
+    try (ObjectStore store = openStore()) {
+      Ownership.takeOver(new Repository(store, BackupKey.read(keyFile())), owner);
+      out.println(
+          "This cluster now owns "
+              + store
+              + ". No other copy of it can add or remove backups there.");
+    }
+  }
+
+  /** {@code backup} without a directory, for a cluster that has only this home. */
+  public void backUpNow(NodeHome home) throws IOException {
+    ClusterImage image =
+        metadata(home)
+            .filter(
+                cluster ->
+                    cluster.nodes().configNodes().size() == 1
+                        && cluster.nodes().dataNodes().size() == home.dataNode().stream().count())
+            .orElseThrow(
+                () ->
+                    new IOException(
+                        "This cluster has several nodes. Run the statement START BACKUP instead."));
+    BackupReport report = copy(home, BackupPart.HOME, ownerOf(home, image), 0, out);
+    if (!report.damage().isEmpty()) {
+      out.println("WARNING: " + report.damage() + ".");
+    }
+  }
+
+  /**
+   * Makes the copy that the leading ConfigNode has requested, and reports to the node that has
+   * started this process.
+   */
+  public void runJob(NodeHome home, BackupPart part, UUID history, long attempt)
+      throws IOException {
+    var silent = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+    out.println(
+        copy(home, part, new BackupCatalog.Owner(home.clusterId(), history), attempt, silent)
+            .line());
+  }
+
+  private BackupReport copy(
+      NodeHome home, BackupPart part, BackupCatalog.Owner owner, long attempt, PrintStream messages)
+      throws IOException {
+    Path local = settings.belowHome("run");
+    PrivateFiles.createDirectories(local);
+    var terms =
+        new RepositoryRun.Terms(
+            owner,
+            attempt,
+            settings.get(BackupParameters.KEEP),
+            new RegularCheck(
+                settings.get(BackupParameters.INTERVAL),
+                settings.get(BackupParameters.CHECK_INTERVAL)),
+            local.resolve("backup-cache"));
+    try (ObjectStore store = openStore();
+        FileChannel lock = PrivateFiles.create(local.resolve("backup.lock"))) {
+      if (lock.tryLock() == null) {
+        out.println("Waiting for another backup of this node.");
+        lock.lock();
+      }
+      try (var run =
+          new RepositoryRun(
+              new Repository(store, BackupKey.read(keyFile())), terms, WallClock.SYSTEM.nowMs())) {
+        new Backup(home, part, run, WallClock.SYSTEM, messages).copyUntilConsistent();
+        return run.report();
+      }
+    }
+  }
+
+  /** Returns the metadata, including what a restore has left for the first start. */
+  private Optional<ClusterImage> metadata(NodeHome home) throws IOException {
+    new UnfinishedCommand(home.directory()).requireNone();
+    if (home.configNode().isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<KeepAccess> kept =
+        new KeptAccessFile(settings.folder(Parameters.CN_SYSTEM_DIR)).read();
+    ClusterImage image = new StoredMetadata(home.metadataLog(home.clusterId())).image();
+    List<MetadataRecord> waiting = kept.map(changes -> changes.decide(image, 0)).orElse(List.of());
+    if (!waiting.isEmpty() && image.nodes().configNodes().size() > 1) {
+      throw new IOException("Start the restored ConfigNodes first.");
+    }
+    return Optional.of(image.replay(waiting));
+  }
+
+  private static BackupCatalog.Owner ownerOf(NodeHome home, ClusterImage image) throws IOException {
+    return new BackupCatalog.Owner(home.clusterId(), image.backups().history(home.clusterId()));
+  }
+
+  private String requireTarget() throws IOException {
+    String target = settings.get(BackupParameters.TARGET);
+    if (target.isEmpty()) {
+      throw new IOException("backup_target is not set for this node. See docs/operate/backup.md.");
+    }
+    return target;
+  }
+
+  private ObjectStore openStore() throws IOException {
+    ObjectStore store = ObjectStore.open(requireTarget(), settings.home());
+    if (store instanceof DirectoryStore directory) {
+      NodeCopy.requireOutside(directory.root(), settings, conf);
+      if (keyFile().startsWith(directory.root())) {
+        throw new IOException("backup_key_file must not be inside backup_target.");
+      }
+    }
+    return store;
+  }
+
+  private Path keyFile() {
+    return settings.belowHome(settings.get(BackupParameters.KEY_FILE));
+  }
+}

@@ -1,0 +1,76 @@
+package io.sluice.maintenance.repository;
+
+import io.sluice.maintenance.objects.ObjectStore;
+import io.sluice.maintenance.repository.core.Inventory;
+import io.sluice.maintenance.repository.core.ObjectName;
+import io.sluice.maintenance.store.BackupIndex;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.InflaterInputStream;
+
+/** Reads and writes the immutable objects in a store. Thread-safe. */
+public record Repository(ObjectStore store, BackupKey key) {
+  /** Lists the objects. One that does not have the length in its name is damaged. */
+  Inventory list() throws IOException {
+    List<ObjectName> names = new ArrayList<>();
+    Set<ObjectName> damaged = new HashSet<>();
+    store.list(
+        (text, bytes) ->
+            ObjectName.parse(text)
+                .ifPresent(
+                    name -> {
+                      names.add(name);
+                      if (bytes != name.bytes()) {
+                        damaged.add(name);
+                      }
+                    }));
+    return new Inventory(names, damaged);
+  }
+
+  /** Returns the content of an object, or nothing if it is missing or damaged. */
+  Optional<byte[]> read(ObjectName name) throws IOException {
+    return store.get(name.toString()).flatMap(object -> key.decrypt(name.toString(), object));
+  }
+
+  /** Stores an object for a run, and returns its full name. */
+  ObjectName write(ObjectName stem, long run, byte[] content) throws IOException {
+    ObjectName name = stem.writtenBy(run, content.length + BackupKey.OVERHEAD_BYTES);
+    store.put(name.toString(), key.encrypt(name.toString(), content));
+    return name;
+  }
+
+  /** Returns an index, or nothing if it is missing or damaged. */
+  Optional<BackupIndex> readIndex(ObjectName name) throws IOException {
+    Optional<byte[]> content = read(name);
+    return content.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            BackupIndex.read(
+                new InflaterInputStream(new ByteArrayInputStream(content.get())),
+                placeOf(name.toString())));
+  }
+
+  ObjectName writeIndex(BackupIndex index, int number, long run) throws IOException {
+    var content = new ByteArrayOutputStream();
+    try (var out = new DeflaterOutputStream(content)) {
+      index.writeTo(out);
+    }
+    return write(
+        new ObjectName(ObjectName.Kind.INDEX, number, new SecureRandom().nextLong(), 0, 0),
+        run,
+        content.toByteArray());
+  }
+
+  /** Names an object for the operator. */
+  String placeOf(String name) {
+    return store + "/" + name;
+  }
+}

@@ -1,0 +1,210 @@
+package io.sluice.maintenance.repository;
+
+import io.sluice.common.backup.BackupReport;
+import io.sluice.common.config.BackupRetention;
+import io.sluice.common.file.FileTrouble;
+import io.sluice.maintenance.repository.core.BackupCatalog;
+import io.sluice.maintenance.repository.core.Inventory;
+import io.sluice.maintenance.repository.core.ObjectName;
+import io.sluice.maintenance.store.BackupIndex;
+import io.sluice.maintenance.store.BackupTarget;
+import io.sluice.maintenance.store.ChunkStore;
+import io.sluice.maintenance.store.NodeBackup;
+import io.sluice.maintenance.store.Transfers;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * One run: it claims a repository, checks a share of it, and adds the copy of a node. If that
+ * completes a backup, it deletes the garbage.
+ */
+public final class RepositoryRun implements BackupTarget, AutoCloseable {
+  private final Repository repository;
+  private final Terms terms;
+  private final StoredCatalog stored;
+  private final References references;
+  private final RepositoryChunks chunks;
+  private final Optional<BackupIndex> latest;
+  private final Optional<BackupIndex> unfinished;
+  private final List<String> damage = new ArrayList<>();
+  private BackupCatalog catalog;
+  private Inventory inventory;
+  private int number;
+  private long sizeBytes;
+  private long uploadedBytes;
+
+  /**
+   * What a run needs to know.
+   *
+   * @param attempt is the same for all copies that form one backup
+   * @param cache a local directory whose content may be lost
+   */
+  public record Terms(
+      BackupCatalog.Owner owner,
+      long attempt,
+      BackupRetention retention,
+      RegularCheck check,
+      Path cache) {}
+
+  /** Claims the repository. Any run that is still under way can then no longer commit. */
+  public RepositoryRun(Repository repository, Terms terms, long nowMs) throws IOException {
+    this.repository = repository;
+    this.terms = terms;
+    stored = new StoredCatalog(repository);
+    references = new References(repository, terms.cache());
+    BackupCatalog found = stored.require();
+    Ownership.require(repository, found, terms.owner());
+    commit(found.claimedBy(terms.owner()).retaining(terms.retention()));
+    inventory = repository.list();
+    if (!catalog.backups().equals(found.backups())) {
+      // The operator may have shortened the retention because the store is full.
+      deleteGarbage();
+      inventory = repository.list();
+    }
+    commit(catalog.with(terms.check().run(repository, inventory, catalog.check(), nowMs)));
+    inventory = inventory.with(List.of(), catalog.check().damaged());
+    latest = read(catalog.latest().map(BackupCatalog.Entry::index));
+    unfinished = read(catalog.pending().map(BackupCatalog.Pending::index));
+    long[] referenced = references.of(new BackupIndex(terms.owner().cluster(), earlier()));
+    long lost = countLost(referenced);
+    if (lost > 0) {
+      damage.add(
+          "%d of the objects in %s were missing or altered".formatted(lost, repository.store()));
+    }
+    chunks =
+        new RepositoryChunks(
+            repository,
+            inventory,
+            catalog.run(),
+            name -> inventory.isReusable(name, catalog, References.among(referenced)));
+  }
+
+  private Optional<BackupIndex> read(Optional<ObjectName> index) throws IOException {
+    return index.isEmpty() ? Optional.empty() : repository.readIndex(index.get());
+  }
+
+  private void commit(BackupCatalog next) throws IOException {
+    stored.replace(next);
+    catalog = next;
+  }
+
+  @Override
+  public ChunkStore chunks() {
+    return chunks;
+  }
+
+  @Override
+  public List<NodeBackup> pending() {
+    return catalog
+        .pending()
+        .filter(copies -> copies.attempt() == terms.attempt())
+        .flatMap(copies -> unfinished)
+        .map(BackupIndex::nodes)
+        .orElse(List.of());
+  }
+
+  @Override
+  public List<NodeBackup> earlier() {
+    return Stream.concat(latest.stream(), unfinished.stream())
+        .flatMap(index -> index.nodes().stream())
+        .toList();
+  }
+
+  @Override
+  public void savePending(BackupIndex index) throws IOException {
+    note(chunks.uploaded());
+    ObjectName name = repository.writeIndex(index, 0, catalog.run());
+    note(List.of(name));
+    commit(catalog.with(new BackupCatalog.Pending(name, terms.attempt())));
+  }
+
+  @Override
+  public int complete(BackupIndex index) throws IOException {
+    note(chunks.uploaded());
+    long[] ids = references.of(index);
+    if (countLost(ids) > 0) {
+      throw new IOException(
+          "Objects in "
+              + repository.store()
+              + " were lost or altered during the backup. The next attempt uploads them again.");
+    }
+    number = catalog.nextNumber();
+    sizeBytes = index.sizeBytes();
+    ObjectName name = repository.writeIndex(index, number, catalog.run());
+    note(List.of(name));
+    commit(
+        catalog
+            .completed(new BackupCatalog.Entry(name, index.startedAtMs()))
+            .retaining(terms.retention()));
+    references.remember(name, ids);
+    try {
+      findDamagedBackups();
+      deleteGarbage();
+    } catch (IOException e) {
+      damage.add("unused objects were not deleted: " + FileTrouble.textOf(e));
+    }
+    return number;
+  }
+
+  private void note(Collection<ObjectName> uploaded) {
+    inventory = inventory.with(uploaded, Set.of());
+    uploadedBytes += uploaded.stream().mapToLong(ObjectName::bytes).sum();
+  }
+
+  private long countLost(long[] ids) {
+    return Arrays.stream(ids).filter(id -> !inventory.hasChunk(id)).distinct().count();
+  }
+
+  private void findDamagedBackups() throws IOException {
+    List<Integer> damaged = new ArrayList<>();
+    for (BackupCatalog.Entry backup : catalog.backups()) {
+      if (!inventory.isIntact(backup.index())
+          || references.of(backup.index()).filter(ids -> countLost(ids) == 0).isEmpty()) {
+        damaged.add(backup.number());
+      }
+    }
+    if (!damaged.isEmpty()) {
+      damage.add("the earlier backups " + damaged + " cannot be restored");
+    } else if (!damage.isEmpty()) {
+      damage.add("all backups are intact again");
+    }
+  }
+
+  /**
+   * Deletes nothing while an index is unreadable, because the operator may yet recover that index.
+   */
+  private void deleteGarbage() throws IOException {
+    long[] referenced = {};
+    for (ObjectName index : catalog.indexes()) {
+      Optional<long[]> ids = references.of(index);
+      if (ids.isEmpty()) {
+        return;
+      }
+      referenced = References.union(referenced, ids.get());
+    }
+    references.retain(catalog.indexes());
+    try (var deletions = new Transfers()) {
+      for (ObjectName name : inventory.garbage(catalog, References.among(referenced))) {
+        deletions.start(() -> repository.store().delete(name.toString()));
+      }
+      deletions.await();
+    }
+  }
+
+  /** Returns the result, after the copy has been added. */
+  public BackupReport report() {
+    return new BackupReport(number, sizeBytes, uploadedBytes, String.join("; ", damage));
+  }
+
+  @Override
+  public void close() {
+    chunks.close();
+  }
+}

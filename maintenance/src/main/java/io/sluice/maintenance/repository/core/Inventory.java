@@ -1,0 +1,120 @@
+package io.sluice.maintenance.repository.core;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The objects of a repository at one time. Of several objects with the same content, only that of
+ * the latest run counts. Immutable.
+ */
+public final class Inventory {
+  private final List<ObjectName> objects;
+  private final Set<ObjectName> damaged;
+
+  public Inventory(Collection<ObjectName> objects, Set<ObjectName> damaged) {
+    this.objects = objects.stream().sorted().toList();
+    this.damaged = Set.copyOf(damaged);
+  }
+
+  /**
+   * Returns this inventory with further objects, and with further ones that are known to be
+   * damaged.
+   */
+  public Inventory with(Collection<ObjectName> added, Set<ObjectName> alsoDamaged) {
+    return new Inventory(
+        Stream.concat(objects.stream(), added.stream()).toList(),
+        Stream.concat(damaged.stream(), alsoDamaged.stream()).collect(Collectors.toSet()));
+  }
+
+  /** Returns all objects in ascending order. */
+  public List<ObjectName> objects() {
+    return objects;
+  }
+
+  /** Returns the object that holds some content, even if it is damaged. */
+  public Optional<ObjectName> find(ObjectName content) {
+    return floor(content.writtenBy(Long.MAX_VALUE, 0)).filter(content::hasContentOf);
+  }
+
+  /** Returns whether an object exists and is not known to be damaged. */
+  public boolean isIntact(ObjectName name) {
+    return floor(name).equals(Optional.of(name)) && !damaged.contains(name);
+  }
+
+  /** Returns whether a chunk with this {@link ObjectName#id} is intact. */
+  public boolean hasChunk(long id) {
+    return floor(new ObjectName(ObjectName.Kind.CHUNK, id, Long.MAX_VALUE, Long.MAX_VALUE, 0))
+        .filter(name -> name.id() == id && !damaged.contains(name))
+        .isPresent();
+  }
+
+  /**
+   * Returns whether a run can rely on a stored chunk. A deletion can arrive arbitrarily late, so no
+   * run may ever have considered the object garbage.
+   *
+   * @param referenced true only for the IDs of chunks that an index of the catalog lists
+   */
+  public boolean isReusable(ObjectName content, BackupCatalog catalog, LongPredicate referenced) {
+    return find(content)
+        .filter(
+            name ->
+                !damaged.contains(name)
+                    && (name.run() > catalog.sweptTo() || referenced.test(name.id())))
+        .isPresent();
+  }
+
+  /**
+   * Returns the objects that no present or future backup needs.
+   *
+   * @param committed a catalog that is known to have been stored
+   * @param referenced true for the IDs of all chunks that an index of this catalog lists
+   */
+  public List<ObjectName> garbage(BackupCatalog committed, LongPredicate referenced) {
+    Set<ObjectName> indexes = Set.copyOf(committed.indexes());
+    return objects.stream()
+        .filter(name -> name.run() <= committed.sweptTo())
+        .filter(
+            name ->
+                name.kind() == ObjectName.Kind.INDEX
+                    ? !indexes.contains(name)
+                    : !referenced.test(name.id()) || isReplaced(name))
+        .toList();
+  }
+
+  private boolean isReplaced(ObjectName name) {
+    return find(name)
+        .filter(newest -> !newest.equals(name) && !damaged.contains(newest))
+        .isPresent();
+  }
+
+  /**
+   * Returns the objects that follow {@code last} in cyclic order, until they have {@code bytes}.
+   */
+  public List<ObjectName> after(ObjectName last, long bytes) {
+    List<ObjectName> chosen = new ArrayList<>();
+    int first = countUpTo(last);
+    long left = bytes;
+    while (left > 0 && chosen.size() < objects.size()) {
+      ObjectName next = objects.get((first + chosen.size()) % objects.size());
+      chosen.add(next);
+      left -= next.bytes();
+    }
+    return chosen;
+  }
+
+  private Optional<ObjectName> floor(ObjectName name) {
+    int count = countUpTo(name);
+    return count == 0 ? Optional.empty() : Optional.of(objects.get(count - 1));
+  }
+
+  private int countUpTo(ObjectName name) {
+    return Math.abs(Collections.binarySearch(objects, name) + 1);
+  }
+}

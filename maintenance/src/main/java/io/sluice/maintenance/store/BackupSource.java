@@ -1,0 +1,22 @@
+package io.sluice.maintenance.store;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.List;
+
+/** The complete backups of one cluster. */
+public interface BackupSource extends Closeable {
+  /** Returns the store that has the content of all files. */
+  ChunkStore chunks();
+
+  /** Returns the numbers of the backups, in ascending order. */
+  List<Integer> numbers() throws IOException;
+
+  /** Reads the index of a backup. */
+  BackupIndex index(int number) throws IOException;
+
+  /** Returns whether the retention has removed a backup since this source was opened. */
+  default boolean wasRemoved(int number) throws IOException {
+    return false;
+  }
+}

@@ -1,0 +1,83 @@
+package io.sluice.sync.sender.core;
+
+import io.sluice.common.sync.BackupRounds;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+
+/**
+ * What a pipe knows about the part of its deliveries that its receiver has backed up. It compares
+ * rounds, so no clock matters. Immutable.
+ *
+ * @param rounds the receiver's latest report
+ * @param revision of the pipe's selection. A wider one delivers old files again.
+ */
+public record BackupHold(BackupRounds rounds, int revision, Map<UUID, Mark> marks) {
+  /** The receiver has a schedule, but has not answered a heartbeat. */
+  public static final BackupHold EXPECTED = new BackupHold(BackupRounds.NONE, 0, Map.of());
+
+  /**
+   * Two log indexes of a region.
+   *
+   * @param deliveredTo had arrived before the successor of {@code round} began
+   */
+  public record Mark(long backedUpTo, long deliveredTo, long round) {
+    private static final Mark NONE = new Mark(0, 0, 0);
+
+    private Mark after(BackupRounds now, long position) {
+      boolean covered = now.completed() > round;
+      long backedUp = covered ? deliveredTo : backedUpTo;
+      if (position == 0) {
+        return new Mark(backedUp, deliveredTo, round);
+      }
+      // Replacing the mark that the running backup will cover could postpone it forever.
+      return covered || round == now.begun()
+          ? new Mark(Math.min(backedUp, position), position, now.begun())
+          : new Mark(Math.min(backedUp, position), Math.min(deliveredTo, position), round);
+    }
+  }
+
+  /**
+   * Returns whether the receiver may have lost deliveries since the last report, which makes the
+   * pipe's positions worthless.
+   */
+  public boolean isOutdatedBy(BackupRounds now) {
+    // While a round is being announced, the nodes of a receiver differ by one.
+    return !now.history().equals(rounds.history()) || now.begun() < rounds.completed();
+  }
+
+  /**
+   * Returns the knowledge after the answer to a heartbeat.
+   *
+   * @param positions of all regions, from before the heartbeat was sent; 0 where unknown
+   */
+  public BackupHold after(BackupRounds now, int selection, Map<UUID, Long> positions) {
+    Map<UUID, Mark> next = new HashMap<>();
+    if (!isOutdatedBy(now) && selection == revision) {
+      positions.forEach(
+          (region, position) ->
+              next.put(
+                  region,
+                  marks.getOrDefault(region, new Mark(0, 0, now.begun())).after(now, position)));
+    }
+    return new BackupHold(now, selection, next);
+  }
+
+  /** Returns the log index up to which a region is in a backup. */
+  public long backedUpTo(UUID region) {
+    return marks.getOrDefault(region, Mark.NONE).backedUpTo();
+  }
+
+  /**
+   * Returns whether more has happened since an earlier state than that deliveries have advanced.
+   */
+  public boolean isWorthSaving(BackupHold earlier) {
+    return !rounds.equals(earlier.rounds)
+        || revision != earlier.revision
+        || !marks.keySet().equals(earlier.marks.keySet())
+        || marks.entrySet().stream()
+            .anyMatch(
+                mark ->
+                    mark.getValue().deliveredTo() < earlier.marks.get(mark.getKey()).deliveredTo());
+  }
+}

@@ -1,0 +1,91 @@
+package io.sluice.sync.sender.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.common.sync.BackupRounds;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Random;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+/** Runs random histories of one pipe against a model of a cloud that is backed up and restored. */
+class BackupHoldTest {
+  private static final UUID REGION = new UUID(1, 1);
+
+  @Test
+  void nothingIsReleasedBeforeABackupHasItAndEverythingAfterTwo() {
+    for (int seed = 0; seed < 2_000; seed++) {
+      var random = new Random(seed);
+      var history = new History();
+      List<Runnable> events =
+          List.of(
+              history::deliver,
+              history::heartbeat,
+              history::heartbeat,
+              history::advanceBackup,
+              history::advanceBackup);
+      List<Runnable> faults = List.of(history::restoreCloud, history::restartEdge);
+      for (int step = 0; step < 200; step++) {
+        List<Runnable> choices = random.nextInt(15) == 0 ? faults : events;
+        choices.get(random.nextInt(choices.size())).run();
+        assertThat(history.hold.backedUpTo(REGION))
+            .as("seed %d", seed)
+            .isLessThanOrEqualTo(history.inBackup);
+      }
+      history.heartbeat();
+      history.deliver();
+      // The rest of the present backup, and two more.
+      for (int step = 0; step < 9; step++) {
+        history.heartbeat();
+        history.advanceBackup();
+      }
+      assertThat(history.hold.backedUpTo(REGION)).as("seed %d", seed).isEqualTo(history.atCloud);
+    }
+  }
+
+  private static final class History {
+    BackupHold hold = BackupHold.EXPECTED;
+    BackupHold saved = hold;
+    BackupRounds rounds = new BackupRounds(new UUID(0, 1), 0, 0);
+    long position;
+    long atCloud;
+    long inBackup;
+    OptionalLong copied = OptionalLong.empty();
+
+    void deliver() {
+      position = ++atCloud;
+    }
+
+    void heartbeat() {
+      BackupHold before = hold;
+      hold = before.after(rounds, 0, Map.of(REGION, position));
+      position = before.isOutdatedBy(rounds) ? 0 : position;
+      saved = hold.isWorthSaving(before) ? hold : saved;
+    }
+
+    void advanceBackup() {
+      if (rounds.begun() == rounds.completed()) {
+        rounds = new BackupRounds(rounds.history(), rounds.begun() + 1, rounds.completed());
+      } else if (copied.isEmpty()) {
+        copied = OptionalLong.of(atCloud);
+      } else {
+        inBackup = copied.getAsLong();
+        copied = OptionalLong.empty();
+        rounds = new BackupRounds(rounds.history(), rounds.begun(), rounds.begun());
+      }
+    }
+
+    void restoreCloud() {
+      atCloud = inBackup;
+      copied = OptionalLong.empty();
+      rounds = new BackupRounds(new UUID(0, rounds.history().getLeastSignificantBits() + 1), 0, 0);
+    }
+
+    void restartEdge() {
+      hold = saved;
+      position = 0;
+    }
+  }
+}
