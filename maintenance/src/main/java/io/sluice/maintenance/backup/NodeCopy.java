@@ -181,12 +181,12 @@ final class NodeCopy {
   /** Copies the small files of a directory, each of which the node replaces atomically. */
   private void copyStateFiles(Path directory, String name) throws IOException {
     // Without sparkplug.current, a restored node knows that it may have missed births.
-    // It may also have other mount points.
+    // It may also have other mount points, and it reserves its own disk space.
     Predicate<String> durable =
         file ->
             !file.endsWith("lock")
                 && !file.endsWith(".new")
-                && !List.of("sparkplug.current", "mount-points").contains(file);
+                && !List.of("sparkplug.current", "mount-points", "reserve").contains(file);
     files.putAll(copier.copyDirectory(directory, name, durable));
   }
 

@@ -227,7 +227,7 @@ class RepositoryTest {
 
   private static BackupIndex copy(RepositoryRun run, String letters) throws IOException {
     byte[] content =
-        letters.replaceAll(".", "$0".repeat(CHUNK_BYTES)).getBytes(StandardCharsets.US_ASCII);
+        letters.replaceAll("[a-z]", "$0".repeat(CHUNK_BYTES)).getBytes(StandardCharsets.US_ASCII);
     StoredFile file =
         run.chunks().add(new ByteArrayInputStream(content), Long.MAX_VALUE, CHUNK_BYTES);
     return new BackupIndex(

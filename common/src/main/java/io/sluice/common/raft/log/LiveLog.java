@@ -72,6 +72,15 @@ public final class LiveLog implements AutoCloseable {
       return last == null ? segment.first() : last.index() + 1;
     }
 
+    /** Returns the entry that is nearest to an index. */
+    SegmentBytes.Entry entryFrom(long index) {
+      SegmentBytes.Entry entry = bytes.entryAt(SegmentBytes.HEADER_BYTES);
+      while (entry.index() < Math.min(index, last.index())) {
+        entry = bytes.entryAt(entry.end());
+      }
+      return entry;
+    }
+
     boolean endsWithInterruptedAppend() {
       List<SegmentBytes.Entry> later = bytes.entriesBehind(end());
       return later.size() < LogRecovery.UNSYNCED_ENTRIES_MAX && bytes.unfinished(end(), later);
@@ -114,8 +123,8 @@ public final class LiveLog implements AutoCloseable {
   }
 
   /**
-   * Copies the log from the segment that contains {@code durableIndex} to its last complete entry.
-   * One thread may copy at a time.
+   * Copies the log from the entry at {@code durableIndex} to its last complete entry. One thread
+   * may copy at a time.
    *
    * @param durableIndex the index of a snapshot that makes earlier entries unnecessary, or -1
    * @return the position of the last entry
@@ -137,10 +146,11 @@ public final class LiveLog implements AutoCloseable {
         throw prefix.unreadable();
       }
       if (prefix.last() != null) {
-        long first = held.segment().first();
+        SegmentBytes.Entry start = prefix.entryFrom(durableIndex);
+        long first = start.index();
         end = new Position(prefix.last().term(), prefix.last().index());
         String name = open ? "log_inprogress_" + first : "log_" + first + "-" + end.index();
-        sink.accept(name, prefix.bytes().slice(0, prefix.end()));
+        sink.accept(name, prefix.bytes().cut(start, prefix.last()));
       }
     }
     return end;

@@ -69,6 +69,14 @@ final class SegmentBytes {
     return ByteBuffer.wrap(bytes, from, to - from);
   }
 
+  /** Returns a segment that has only the entries from {@code first} to {@code last}. */
+  ByteBuffer cut(Entry first, Entry last) {
+    return ByteBuffer.allocate(HEADER_BYTES + last.end() - first.start())
+        .put(HEADER)
+        .put(slice(first.start(), last.end()))
+        .flip();
+  }
+
   /** The entry without its size and checksum. */
   ByteBuffer proto(Entry entry) {
     ByteBuffer in = slice(entry.start(), entry.end() - CHECKSUM_BYTES);

@@ -51,8 +51,8 @@ class LiveLogTest {
     original.write("log_inprogress_7", 7, 8, 100);
 
     assertThat(copyFrom(2)).isEqualTo(8);
-    assertThat(copy.names()).containsExactly("log_1-3", "log_4-6", "log_inprogress_7");
-    assertThat(copy.read()).containsExactly(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L);
+    assertThat(copy.names()).containsExactly("log_2-3", "log_4-6", "log_inprogress_7");
+    assertThat(copy.read()).containsExactly(2L, 3L, 4L, 5L, 6L, 7L, 8L);
   }
 
   @Test
