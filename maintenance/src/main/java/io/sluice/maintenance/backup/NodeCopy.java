@@ -116,15 +116,31 @@ final class NodeCopy {
   }
 
   private void copyTree(Path directory, String name) throws IOException {
-    if (!Files.isDirectory(directory) || dataDirectories(settings).contains(directory)) {
+    if (!Files.isDirectory(directory)
+        || dataDirectories(settings).contains(directory)
+        || !isReadable(directory)) {
       return;
     }
-    files.putAll(copier.copyDirectory(directory, name, file -> true));
+    files.putAll(
+        copier.copyDirectory(
+            directory,
+            name,
+            file ->
+                Files.isDirectory(directory.resolve(file)) || isReadable(directory.resolve(file))));
     try (Stream<Path> entries = Files.list(directory)) {
       for (Path entry : entries.toList()) {
         copyTree(entry, name + "/" + entry.getFileName());
       }
     }
+  }
+
+  /** A file with credentials for the service manager may be closed to the user of the node. */
+  private static boolean isReadable(Path path) {
+    boolean readable = Files.isReadable(path);
+    if (!readable) {
+      LOG.warn("{} cannot be read and is not backed up.", path);
+    }
+    return readable;
   }
 
   private void copyDataNode() throws IOException {

@@ -4,6 +4,7 @@ import io.sluice.common.file.FileTrouble;
 import io.sluice.maintenance.store.BackupIndex;
 import io.sluice.maintenance.store.BackupSource;
 import io.sluice.maintenance.store.ChunkStore;
+import io.sluice.maintenance.store.DamagedBackupException;
 import io.sluice.maintenance.store.NodeBackup;
 import io.sluice.maintenance.store.StoredFile;
 import io.sluice.maintenance.store.StoredFile.Chunk;
@@ -39,6 +40,7 @@ public final class BackupCheck {
    */
   public static void run(BackupSource source, boolean quick, PrintStream out) throws IOException {
     List<Integer> damaged = new ArrayList<>();
+    List<Integer> unread = new ArrayList<>();
     BackupCheck check = new BackupCheck(source.chunks(), quick);
     for (int number : source.numbers()) {
       try {
@@ -48,7 +50,7 @@ public final class BackupCheck {
           out.println("Backup " + number + ": removed by the retention during the check");
         } else {
           out.println("Backup " + number + ": " + FileTrouble.textOf(e));
-          damaged.add(number);
+          (e instanceof DamagedBackupException ? damaged : unread).add(number);
         }
       }
     }
@@ -56,6 +58,8 @@ public final class BackupCheck {
       throw new IOException(
           "The backups %s are damaged. Delete the damaged files, and make a new backup."
               .formatted(damaged));
+    } else if (!unread.isEmpty()) {
+      throw new IOException("The backups " + unread + " could not be checked.");
     }
   }
 
