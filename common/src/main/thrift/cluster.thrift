@@ -977,6 +977,7 @@ struct BackupJobResp {
   3: optional i64 sizeBytes
   4: optional i64 uploadedBytes
   5: optional string damage
+  6: optional i64 corruptFiles
 }
 
 /** The row of SHOW BACKUP. */

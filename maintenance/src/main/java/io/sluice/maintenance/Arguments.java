@@ -14,7 +14,8 @@ import java.util.Set;
 /** The options of a command, each given as {@code --name value} or {@code --name=value}. */
 final class Arguments {
   /** These options have no value. */
-  private static final Set<String> FLAGS = Set.of("--init", "--take-over", "--closed", "--quick");
+  private static final Set<String> FLAGS =
+      Set.of("--init", "--take-over", "--closed", "--accept-damage", "--quick");
 
   private final Map<String, String> values = new HashMap<>();
 

@@ -68,7 +68,8 @@ public record Maintenance(
                     "--node",
                     "--previous",
                     "--key-file",
-                    "--closed"));
+                    "--closed",
+                    "--accept-damage"));
         case "checksums" ->
             RegionChecksums.run(node(new Arguments(words, "--home", "--conf")), out);
         case "new-identity" -> NewIdentity.run(node(new Arguments(words, "--home", "--conf")), out);
@@ -135,6 +136,7 @@ public record Maintenance(
             arguments.path("--previous"),
             key(arguments),
             arguments.has("--closed"),
+            arguments.has("--accept-damage"),
             environment);
     try (BackupSource source = source(arguments, request.key())) {
       Restore.run(source, request, out);

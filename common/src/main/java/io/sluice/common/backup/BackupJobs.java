@@ -2,11 +2,14 @@ package io.sluice.common.backup;
 
 import io.sluice.common.config.BackupParameters;
 import io.sluice.common.file.FileTrouble;
+import io.sluice.common.file.ProcessIo;
+import io.sluice.common.problem.Durations;
 import io.sluice.common.rpc.BackupJob;
 import io.sluice.common.rpc.BackupJobResp;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.thread.Lane;
+import io.sluice.common.time.MonotonicClock;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -27,17 +30,38 @@ public final class BackupJobs {
   private static final long WAIT_MS = 2_000;
   private static final long HEAP_MB_MIN = 256;
   private static final int EXIT_OUT_OF_MEMORY = 3;
+  private static final int EXIT_KILLED = 137;
 
   /** Precedes the reason in the output of a process that has failed. */
   private static final String FAILED = "sluice: backup-job failed: ";
 
   private final Supplier<Map<String, String>> settings;
-  private final Lane readers = Lane.serial("backup-output");
+
+  /** A process that hangs in the kernel keeps its reader. */
+  private final Lane readers = Lane.of("backup-output", Lane.UNLIMITED, 0);
 
   /** Null before the first job. */
   private Started latest;
 
-  private record Started(BackupJob job, Process process, CompletableFuture<BackupJobResp> result) {}
+  private record Started(
+      BackupJob job, Process process, StallWatch watch, CompletableFuture<BackupJobResp> result) {
+    void endIfStalled() {
+      try {
+        if (!result.isDone()
+            && watch.isStalled(
+                ProcessIo.of(process.pid()).totalBytes(), MonotonicClock.SYSTEM.nowMs())) {
+          result.complete(
+              failure(
+                  "The backup process has made no progress for "
+                      + Durations.roughly(StallWatch.PERIOD_MS)
+                      + ". Check the disks and backup_target."));
+          process.destroyForcibly();
+        }
+      } catch (IOException e) {
+        LOG.debug("The process has ended, or the system does not count its bytes", e);
+      }
+    }
+  }
 
   /** Creates the jobs of a node that runs with these parameters. */
   public BackupJobs(Supplier<Map<String, String>> settings) {
@@ -81,8 +105,13 @@ public final class BackupJobs {
       }
       Process process = command(job).start();
       latest =
-          new Started(job, process, CompletableFuture.supplyAsync(() -> await(process), readers));
+          new Started(
+              job,
+              process,
+              new StallWatch(MonotonicClock.SYSTEM.nowMs()),
+              CompletableFuture.supplyAsync(() -> await(process), readers));
     }
+    latest.endIfStalled();
     return latest;
   }
 
@@ -133,9 +162,13 @@ public final class BackupJobs {
     return answer.orElseGet(
         () ->
             failure(
-                status == EXIT_OUT_OF_MEMORY
-                    ? "The backup process ran out of memory. Set SLUICE_BACKUP_HEAP, and restart the node."
-                    : "The backup process ended with status " + status + ". See node.log."));
+                switch (status) {
+                  case EXIT_OUT_OF_MEMORY ->
+                      "The backup process ran out of memory. Set SLUICE_BACKUP_HEAP, and restart the node.";
+                  case EXIT_KILLED ->
+                      "The backup process was killed. If this recurs, check the free memory of the machine.";
+                  default -> "The backup process ended with status " + status + ". See node.log.";
+                }));
   }
 
   private static BackupJobResp success(BackupReport report) {
@@ -143,6 +176,7 @@ public final class BackupJobs {
         .setNumber(report.number())
         .setSizeBytes(report.sizeBytes())
         .setUploadedBytes(report.uploadedBytes())
+        .setCorruptFiles(report.corruptFiles())
         .setDamage(report.damage());
   }
 

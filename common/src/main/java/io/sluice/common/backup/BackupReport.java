@@ -9,14 +9,25 @@ import java.util.regex.Pattern;
  *
  * @param number of the backup that this copy has completed, or 0
  * @param sizeBytes of the files in that backup
+ * @param corruptFiles how many files were already corrupt at the node
  * @param damage what is wrong with the objects in the target; empty if nothing is
  */
-public record BackupReport(int number, long sizeBytes, long uploadedBytes, String damage) {
-  private static final Pattern LINE = Pattern.compile("result (\\d+) (\\d+) (\\d+) (.*)");
+public record BackupReport(
+    int number, long sizeBytes, long uploadedBytes, long corruptFiles, String damage) {
+  private static final Pattern LINE = Pattern.compile("result (\\d+) (\\d+) (\\d+) (\\d+) (.*)");
 
   /** Returns the line with which the process reports to its node. */
   public String line() {
-    return "result " + number + " " + sizeBytes + " " + uploadedBytes + " " + damage;
+    return "result "
+        + number
+        + " "
+        + sizeBytes
+        + " "
+        + uploadedBytes
+        + " "
+        + corruptFiles
+        + " "
+        + damage;
   }
 
   static Optional<BackupReport> parse(String line) {
@@ -28,6 +39,7 @@ public record BackupReport(int number, long sizeBytes, long uploadedBytes, Strin
                     Integer.parseInt(fields.group(1)),
                     Long.parseLong(fields.group(2)),
                     Long.parseLong(fields.group(3)),
-                    fields.group(4)));
+                    Long.parseLong(fields.group(4)),
+                    fields.group(5)));
   }
 }

@@ -243,7 +243,7 @@ public enum ProblemCode {
       Severity.WARNING,
       InCause.NONE,
       0,
-      "Check the disk or the lifecycle rules of backup_target, and run sluice check-backup."),
+      "Repair corrupt files. For lost objects, check the disk or the lifecycle rules of backup_target, and run sluice check-backup."),
   NOT_BACKED_UP(
       Origin.NODE,
       Severity.WARNING,

@@ -37,6 +37,7 @@ final class BackupAttempt {
   private final Set<String> damage = new LinkedHashSet<>();
   private long uploadedBytes;
   private int silentCalls;
+  private boolean corrupt;
 
   private interface Call {
     BackupJobResp run() throws TException;
@@ -111,10 +112,17 @@ final class BackupAttempt {
     if (!answer.getDamage().isEmpty()) {
       damage.add(answer.getDamage());
     }
+    if (answer.getCorruptFiles() > 0) {
+      corrupt = true;
+      damage.add(
+          "%d of the files of %s are corrupt, so the edges keep their points. Run SCRUB REGIONS"
+              .formatted(answer.getCorruptFiles(), node()));
+    }
     if (answer.getNumber() > 0) {
       return Optional.of(
           new BackupsImage.Completed(
               image.backups().begun(),
+              corrupt ? image.backups().soundRound() : image.backups().begun(),
               answer.getNumber(),
               startedAtMs,
               access,

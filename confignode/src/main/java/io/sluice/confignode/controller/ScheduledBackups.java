@@ -9,6 +9,7 @@ import io.sluice.common.problem.Finding;
 import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.rpc.BackupStatusResp;
 import io.sluice.common.rpc.ConfigNodeService;
+import io.sluice.common.rpc.DataNodeService;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
@@ -24,9 +25,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apache.thrift.TException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -77,7 +80,8 @@ public final class ScheduledBackups implements AutoCloseable {
     String target = target();
     UUID access = BackupSchedule.access(image, target);
     if (target.isEmpty()) {
-      context.decide(new BackupCommand.Stop());
+      activity = Optional.empty();
+      return stop(image);
     } else if (schedule.isDue(
         image.backups(), access, intervalMs(), wallClock.nowMs(), clock.nowMs())) {
       context.decide(new BackupCommand.Begin());
@@ -90,6 +94,35 @@ public final class ScheduledBackups implements AutoCloseable {
       attempt(target, access);
     }
     activity = Optional.empty();
+    return Outcome.DONE;
+  }
+
+  /**
+   * Edges free their files when the schedule ends, so a new ConfigNode that merely lacks the
+   * parameter must not end it.
+   */
+  private Outcome stop(ClusterImage image)
+      throws StatusException, NotLeadingException, InterruptedException {
+    Set<Integer> up = context.health().up(image.nodes().dataNodes().keySet());
+    if (up.isEmpty()) {
+      return Outcome.waiting("no DataNode is running");
+    }
+    for (int id : up) {
+      try {
+        Map<String, String> values =
+            context
+                .calls()
+                .probe(image.nodes().dataNodes().get(id), DataNodeService.Client::runningSettings)
+                .getVariables();
+        if (!values.getOrDefault(BackupParameters.TARGET.key(), "").isEmpty()) {
+          failed("backup_target is set on DataNode " + id + ", but not on the leading ConfigNode.");
+          return Outcome.DONE;
+        }
+      } catch (TException e) {
+        return Outcome.waiting("DataNode " + id + " does not answer");
+      }
+    }
+    context.decide(new BackupCommand.Stop());
     return Outcome.DONE;
   }
 
@@ -174,7 +207,7 @@ public final class ScheduledBackups implements AutoCloseable {
                     .setStartedAtMs(last.startedAtMs())
                     .setSizeBytes(last.sizeBytes())
                     .setUploadedBytes(last.uploadedBytes()));
-    if (row.getTarget().isEmpty()) {
+    if (row.getTarget().isEmpty() && backups.failure().isEmpty()) {
       return row.setState("OFF").setMessage("backup_target is not set");
     }
     if (!backups.failure().isEmpty()) {

@@ -23,6 +23,7 @@ final class BackupsPayload {
     if (backups.last().isPresent()) {
       BackupsImage.Completed last = backups.last().get();
       out.writeLong(last.round());
+      out.writeLong(last.soundRound());
       out.writeInt(last.number());
       out.writeLong(last.startedAtMs());
       FieldBytes.writeUuid(out, last.access());
@@ -44,6 +45,7 @@ final class BackupsPayload {
 
   private static BackupsImage.Completed readCompleted(DataInput in) throws IOException {
     return new BackupsImage.Completed(
+        in.readLong(),
         in.readLong(),
         in.readInt(),
         in.readLong(),

@@ -239,6 +239,6 @@ public final class CatalogConverter {
             ? backups.history(image.identity().orElseThrow().clusterId()).toString()
             : "",
         backups.begun(),
-        backups.completed());
+        backups.soundRound());
   }
 }

@@ -178,7 +178,7 @@ class RecordBytesTest {
                   Optional.of(ID),
                   1,
                   3,
-                  Optional.of(new BackupsImage.Completed(2, 4, 5, ID, 6, 7, "damage")),
+                  Optional.of(new BackupsImage.Completed(2, 1, 4, 5, ID, 6, 7, "damage")),
                   "failure")));
 
   /** What is kept of a password; the bytes are made up. */

@@ -235,7 +235,7 @@ public final class DataNode implements AutoCloseable {
     pipes.backlog().limit(NodeOptions.backlog(node.settings));
     pipes.backlog().dropOnlyIf(() -> regions.all.features().supports(Feature.DROP_OLDEST));
     pipes.backlog().dropFor(regions.disk::missingBytes);
-    pipes.holds().giveUpWhile(() -> regions.disk.isShort() || !regions.host.fullDisks().isEmpty());
+
     regions.disk.limit(pipes.backlog());
     node.reconfiguration.onReload(new PipeReload(pipes, senders, node.certificates));
     node.reconfiguration.onReload(new EmptyWhiteListWarning(node.settings));
@@ -266,6 +266,7 @@ public final class DataNode implements AutoCloseable {
                     .filter(ttl::isAllowedBy)
                     .isPresent());
     host.expireBy(expiry);
+    pipes.holds().giveUpWhile(() -> regions.disk.isShort() || !host.fullDisks().isEmpty(), expiry);
     pipes.backlog().dropExpiredFirst(new ExpiredFiles(host, expiry));
     regions.files.reportDamageTo(host::suspect);
     host.scrub(NodeOptions.scrub(node.settings));

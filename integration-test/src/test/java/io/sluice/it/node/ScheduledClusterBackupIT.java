@@ -8,6 +8,8 @@ import io.sluice.it.Sql;
 import io.sluice.it.TestClusters;
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +66,21 @@ class ScheduledClusterBackupIT {
     try (Sql sql = Sql.at(second)) {
       awaitStatus(sql, "LastBackup", "3");
       assertThat(sql.points("SELECT v FROM root.a.d")).hasSize(2);
+
+      sql.run("FLUSH");
+      await().until(() -> !first.tsFiles().isEmpty() && !second.tsFiles().isEmpty());
+      for (LocalNode node : nodes) {
+        for (Path file : node.tsFiles()) {
+          Files.write(file, new byte[(int) Files.size(file)]);
+        }
+      }
+      sql.run("START BACKUP");
+      awaitStatus(sql, "Message", "are corrupt, so the edges keep their points");
+
+      sql.run("SET CONFIGURATION 'backup_target'='' ON 0");
+      awaitStatus(sql, "Message", "not on the leading ConfigNode");
+      sql.run("SET CONFIGURATION 'backup_target'=''");
+      awaitStatus(sql, "State", "OFF");
     }
   }
 

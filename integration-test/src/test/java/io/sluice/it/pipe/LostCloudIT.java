@@ -99,9 +99,7 @@ class LostCloudIT {
             assertThat(ProcessHandle.of(cloud.node().pid()).orElseThrow().children())
                 .anyMatch(ProcessHandle::destroyForcibly));
     eventually(
-        () ->
-            assertThat(cloud.column("SHOW BACKUP", "Message").get(0))
-                .contains("ended with status 137"));
+        () -> assertThat(cloud.column("SHOW BACKUP", "Message").get(0)).contains("was killed"));
     eventually(() -> assertThat(edge.tsFiles()).isEmpty());
   }
 
@@ -138,22 +136,31 @@ class LostCloudIT {
 
   @Test
   @Order(4)
-  void theEdgeGivesUpKeptFilesForItsQuota() throws Exception {
-    writeExpired(3);
-    cloud.awaitColumn(POINTS, "Time", "1", "2", "3");
-    NodeStatements.run(edge, "SET SPACE QUOTA disk='1M' ON root.plant");
+  void theEdgeGivesUpKeptFilesForItsQuotaEvenAfterARestartOffline() throws Exception {
+
     byte[] noise = new byte[900_000];
     new Random(1).nextBytes(noise);
     writeExpired("(time, b) VALUES (4, X'" + HexFormat.of().formatHex(noise) + "')");
+    cloud.awaitColumn("SELECT b FROM root.site.plant.d", "Time", "4");
+    assertEdgeKeepsItsFile();
+    destroyCloud();
+    edge.kill9();
+    edge.start();
+
+    NodeStatements.run(edge, "SET SPACE QUOTA disk='1M' ON root.plant");
     eventually(() -> assertThat(edge.tsFiles()).isEmpty());
-    eventually(() -> assertThat(cloud.column("SHOW PROBLEMS", "Code")).contains("NOT_BACKED_UP"));
+    try (Sql sql = Sql.at(edge)) {
+      eventually(
+          () ->
+              assertThat(NodeStatements.column(sql, "SHOW PROBLEMS", "Code"))
+                  .contains("NOT_BACKED_UP"));
+    }
   }
 
   @Test
   @Order(5)
   void errorsNameTheirCauseAndNoSecret() throws Exception {
-    edge.kill9();
-    destroyCloud();
+
     assertThatThrownBy(() -> restore(Map.of(), "s3://absent/cloud"))
         .hasMessageContaining("the bucket absent does not exist");
     assertThatThrownBy(() -> restore(Map.of("AWS_SECRET_ACCESS_KEY", "mistyped"), TARGET))

@@ -34,6 +34,7 @@ public final class Backup {
   private final BackupTarget target;
   private final WallClock clock;
   private final PrintStream out;
+  private long corruptFiles;
 
   Backup(NodeHome home, BackupPart part, BackupTarget target, WallClock clock, PrintStream out) {
     this.part = part;
@@ -72,6 +73,7 @@ public final class Backup {
     for (int attempt = 1; ; attempt++) {
       try {
         NodeBackup copy = new NodeCopy(home.limitedTo(part), copier).take(startedAtMs);
+        corruptFiles = copier.corruptFiles(copy);
         boolean complete = add(copy, pending);
         noteTime(startedAtMs);
         return complete;
@@ -86,6 +88,11 @@ public final class Backup {
         }
       }
     }
+  }
+
+  /** Returns how many files were corrupt at the node. */
+  long corruptFiles() {
+    return corruptFiles;
   }
 
   /** The home directory may be mounted read-only, which must not fail the backup. */

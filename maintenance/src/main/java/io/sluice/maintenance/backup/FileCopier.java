@@ -12,8 +12,10 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -31,6 +33,7 @@ final class FileCopier {
   private static final int SEALED_CHUNK_BYTES = 4 << 20;
 
   private final ChunkStore chunks;
+  private final Set<String> corrupt = new HashSet<>();
   private final Map<Version, StoredFile> sealed = new HashMap<>();
 
   /** After a restore, a node can write other content under a name that it has used before. */
@@ -61,6 +64,7 @@ final class FileCopier {
                 + " does not have the length that its manifest lists. See docs/operate/recovery.md.");
       }
       if (stored.crc32c() != file.crc32c()) {
+        corrupt.add(name);
         LOG.warn("{} is corrupt and was copied as it is. Run SCRUB REGIONS.", file.path());
       }
       sealed.put(version, stored);
@@ -107,5 +111,10 @@ final class FileCopier {
       }
     }
     return files;
+  }
+
+  /** Returns how many files of a copy do not match the checksums in their manifests. */
+  long corruptFiles(NodeBackup copy) {
+    return corrupt.stream().filter(copy.files()::containsKey).count();
   }
 }

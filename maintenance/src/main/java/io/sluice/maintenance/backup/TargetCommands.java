@@ -42,8 +42,9 @@ public record TargetCommands(Settings settings, Path conf, PrintStream out) {
   public void init() throws IOException {
     try (ObjectStore store = openStore()) {
       if (store instanceof DirectoryStore directory) {
-        PrivateFiles.createDirectories(directory.root());
+        createForNodeUser(directory.root());
       }
+      createForNodeUser(keyFile().getParent());
       if (RepositorySetup.run(store, keyFile())) {
         giveToNodeUser(keyFile());
         out.println(
@@ -55,6 +56,14 @@ public record TargetCommands(Settings settings, Path conf, PrintStream out) {
         giveToNodeUser(directory.root());
       }
       out.println(store + " is ready for backups.");
+    }
+  }
+
+  private void createForNodeUser(Path directory) throws IOException {
+    if (!Files.isDirectory(directory)) {
+      createForNodeUser(directory.getParent());
+      PrivateFiles.createDirectories(directory);
+      giveToNodeUser(directory);
     }
   }
 
@@ -88,6 +97,7 @@ public record TargetCommands(Settings settings, Path conf, PrintStream out) {
           "This cluster now owns "
               + store
               + ". No other copy of it can add or remove backups there.");
+      out.println("Run START BACKUP, so that the latest backup is one of this copy.");
     }
   }
 
@@ -144,8 +154,9 @@ public record TargetCommands(Settings settings, Path conf, PrintStream out) {
       try (var run =
           new RepositoryRun(
               new Repository(store, BackupKey.read(keyFile())), terms, WallClock.SYSTEM.nowMs())) {
-        new Backup(home, part, run, WallClock.SYSTEM, messages).copyUntilConsistent();
-        return run.report();
+        var backup = new Backup(home, part, run, WallClock.SYSTEM, messages);
+        backup.copyUntilConsistent();
+        return run.report(backup.corruptFiles());
       }
     }
   }

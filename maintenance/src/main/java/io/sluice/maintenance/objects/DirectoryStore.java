@@ -12,6 +12,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.function.ObjLongConsumer;
 
@@ -24,6 +25,11 @@ public record DirectoryStore(Path root) implements ObjectStore {
 
   /** The directory of the files that are being written. */
   private static final String INCOMING = ".incoming";
+
+  /** Holds room for a catalog, without which nothing can be deleted from a full disk. */
+  private static final String RESERVE = ".reserve";
+
+  private static final int RESERVE_BYTES = 64 << 10;
 
   @Override
   public void list(ObjLongConsumer<String> visitor) throws IOException {
@@ -92,8 +98,20 @@ public record DirectoryStore(Path root) implements ObjectStore {
         return Optional.empty();
       }
       DurableFiles.deleteTree(root.resolve(INCOMING));
+      Files.deleteIfExists(root.resolve(RESERVE));
       put(name, content);
+      reserve();
       return Optional.of(versionOf(content));
+    }
+  }
+
+  private void reserve() {
+    byte[] incompressible = new byte[RESERVE_BYTES];
+    new SplittableRandom(0).nextBytes(incompressible);
+    try (FileChannel channel = PrivateFiles.create(root.resolve(RESERVE))) {
+      Channels.newOutputStream(channel).write(incompressible);
+    } catch (IOException full) {
+      // The file holds what was left, and the next upload reports the error.
     }
   }
 

@@ -60,7 +60,9 @@ public final class BackupKey {
 
   /** Reads a key file, which may have passed through an editor or a password manager. */
   public static BackupKey read(Path file) throws IOException {
-    if (Files.notExists(file)) {
+    if (TEXT.matcher(file.toString()).find()) {
+      throw new IOException("Put the key into a file, and give the name of that file.");
+    } else if (Files.notExists(file)) {
       throw new IOException(
           "The key file %s does not exist. Copy the key of the existing backups there, or run sluice backup --init for a new target."
               .formatted(file));

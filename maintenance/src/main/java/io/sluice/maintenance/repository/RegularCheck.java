@@ -1,5 +1,6 @@
 package io.sluice.maintenance.repository;
 
+import io.sluice.common.file.FileTrouble;
 import io.sluice.maintenance.repository.core.BackupCatalog;
 import io.sluice.maintenance.repository.core.Inventory;
 import io.sluice.maintenance.repository.core.ObjectName;
@@ -10,6 +11,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Verifies a share of a repository in each run, so that no run takes much longer than the others.
@@ -18,6 +21,7 @@ import java.util.stream.Stream;
  * @param cycle the time in which every object is verified once
  */
 public record RegularCheck(Duration runInterval, Duration cycle) {
+  private static final Logger LOG = LoggerFactory.getLogger(RegularCheck.class);
   private static final long BYTES_MIN = 16 << 20;
 
   /**
@@ -42,7 +46,7 @@ public record RegularCheck(Duration runInterval, Duration cycle) {
               .toList()) {
         downloads.start(
             () -> {
-              if (repository.read(name).isEmpty()) {
+              if (!isReadable(repository, name)) {
                 damaged.add(name);
               }
             });
@@ -51,5 +55,17 @@ public record RegularCheck(Duration runInterval, Duration cycle) {
     }
     return new BackupCatalog.Check(
         nowMs, share.isEmpty() ? before.last() : share.get(share.size() - 1), damaged);
+  }
+
+  /** One bad sector or archived object must not fail every backup. */
+  private static boolean isReadable(Repository repository, ObjectName name) throws IOException {
+    try {
+      return repository.read(name).isPresent();
+    } catch (IOException e) {
+      // This fails too if the whole store is down.
+      repository.store().get(StoredCatalog.NAME);
+      LOG.warn("Cannot read {}: {}", name, FileTrouble.textOf(e));
+      return false;
+    }
   }
 }

@@ -70,8 +70,8 @@ public final class RepositoryRun implements BackupTarget, AutoCloseable {
     }
     commit(catalog.with(terms.check().run(repository, inventory, catalog.check(), nowMs)));
     inventory = inventory.with(List.of(), catalog.check().damaged());
-    latest = read(catalog.latest().map(BackupCatalog.Entry::index));
-    unfinished = read(catalog.pending().map(BackupCatalog.Pending::index));
+    latest = readLast(catalog.backups().stream().map(BackupCatalog.Entry::index).toList());
+    unfinished = readLast(catalog.pending().map(BackupCatalog.Pending::index).stream().toList());
     long[] referenced = references.of(new BackupIndex(terms.owner().cluster(), earlier()));
     long lost = countLost(referenced);
     if (lost > 0) {
@@ -86,8 +86,15 @@ public final class RepositoryRun implements BackupTarget, AutoCloseable {
             name -> inventory.isReusable(name, catalog, References.among(referenced)));
   }
 
-  private Optional<BackupIndex> read(Optional<ObjectName> index) throws IOException {
-    return index.isEmpty() ? Optional.empty() : repository.readIndex(index.get());
+  /** Falls back to an older index, because everything would otherwise be uploaded again. */
+  private Optional<BackupIndex> readLast(List<ObjectName> indexes) throws IOException {
+    Optional<BackupIndex> found = Optional.empty();
+    for (int i = indexes.size() - 1; i >= 0 && found.isEmpty(); i--) {
+      if (inventory.isIntact(indexes.get(i))) {
+        found = repository.readIndex(indexes.get(i));
+      }
+    }
+    return found;
   }
 
   private void commit(BackupCatalog next) throws IOException {
@@ -199,8 +206,9 @@ public final class RepositoryRun implements BackupTarget, AutoCloseable {
   }
 
   /** Returns the result, after the copy has been added. */
-  public BackupReport report() {
-    return new BackupReport(number, sizeBytes, uploadedBytes, String.join("; ", damage));
+  public BackupReport report(long corruptFiles) {
+    return new BackupReport(
+        number, sizeBytes, uploadedBytes, corruptFiles, String.join("; ", damage));
   }
 
   @Override

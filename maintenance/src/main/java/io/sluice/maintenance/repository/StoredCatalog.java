@@ -57,7 +57,7 @@ final class StoredCatalog {
     if (objects.isEmpty() && stored.isEmpty()) {
       throw new IOException(
           repository.store()
-              + " has no backups. Check the location, or prepare a new one with sluice backup --init.");
+              + " has no backups. Check the location, and if it is a new backup_target, run sluice backup --init.");
     }
     int rejections = 0;
     boolean keyFits =

@@ -81,7 +81,9 @@ final class LaterAccess {
             lastStop.read(index.clusterId()),
             WallClock.SYSTEM.nowMs()));
     if (fromTarget || !backup.backups().equals(BackupsImage.EMPTY)) {
-      records.add(new MetadataRecord.BackupsSet(backup.backups().restored(UUID.randomUUID())));
+      records.add(
+          new MetadataRecord.BackupsSet(
+              backup.backups().restored(UUID.randomUUID(), index.startedAtMs())));
     }
     if (!records.isEmpty()) {
       new KeptAccessFile(directory).write(new KeepAccess(changes.revision(), records));

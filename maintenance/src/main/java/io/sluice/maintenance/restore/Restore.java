@@ -16,9 +16,11 @@ import io.sluice.maintenance.home.StoppedNode;
 import io.sluice.maintenance.repository.BackupKey;
 import io.sluice.maintenance.store.BackupIndex;
 import io.sluice.maintenance.store.BackupSource;
+import io.sluice.maintenance.store.ChunkSource;
 import io.sluice.maintenance.store.ChunkStore;
 import io.sluice.maintenance.store.ClusterState;
 import io.sluice.maintenance.store.DamagedBackupException;
+import io.sluice.maintenance.store.FilledChunks;
 import io.sluice.maintenance.store.NodeBackup;
 import io.sluice.maintenance.store.PrivateFiles;
 import io.sluice.maintenance.store.StoredFile;
@@ -76,6 +78,7 @@ public final class Restore {
    * @param previous where the node's former data is, if it is not beside the new
    * @param key of encrypted backups
    * @param closed whether the restored node admits no sender
+   * @param acceptsDamage whether files with damaged chunks are restored as corrupt files
    * @param environment {@code SLUICE_<key>} overrides a directory, as it does for a node
    */
   public record Request(
@@ -86,6 +89,7 @@ public final class Restore {
       Optional<Path> previous,
       Optional<BackupKey> key,
       boolean closed,
+      boolean acceptsDamage,
       Map<String, String> environment) {}
 
   private Restore(Request request, NodeBackup node, ChunkStore chunks, PrintStream out) {
@@ -135,7 +139,7 @@ public final class Restore {
               ? "The retention has removed backup %d during the restore. Choose one that is kept for longer with --backup N."
                   .formatted(number)
               : e.getMessage()
-                  + " Find an intact backup with check-backup, and restore it with --backup N.",
+                  + " Find an intact backup with check-backup, and restore it with --backup N. Or restore the rest of this one with --accept-damage.",
           e);
     }
     if (request.closed()) {
@@ -143,6 +147,10 @@ public final class Restore {
           "The node admits no sender until you run: SET CONFIGURATION 'sync_closed'='false'");
     }
     if (request.key().isPresent()) {
+      if (number < Collections.max(source.numbers())) {
+        out.println(
+            "WARNING: There are later backups. The edges cannot send again what these contain if it has expired there. Copy the target before you take it over, because the retention will remove them.");
+      }
       resumeBackups(request, out);
     }
   }
@@ -195,11 +203,14 @@ public final class Restore {
         }
       }
       Map<String, StoredFile> files = cluster.filesOf(node);
-      new BackupCheck(chunks, /* quick= */ true).verify(files);
+
       Map<String, StoredFile> configuration = new TreeMap<>(files);
       configuration.keySet().removeIf(name -> dataRoots.containsKey(name.split("/", 2)[0]));
       files.keySet().removeAll(configuration.keySet());
-      new BackupCheck(chunks, /* quick= */ false).verify(configuration);
+      if (!request.acceptsDamage()) {
+        new BackupCheck(chunks, /* quick= */ true).verify(files);
+        new BackupCheck(chunks, /* quick= */ false).verify(configuration);
+      }
 
       PrivateFiles.createDirectories(request.home());
       // An interrupted restore may have replaced the configuration already.
@@ -293,6 +304,16 @@ public final class Restore {
   private void write(Map<String, StoredFile> files, LongConsumer progress) throws IOException {
     Set<Path> changed = new HashSet<>();
     var places = new LogPlaces(disks, files);
+    ChunkSource content =
+        request.acceptsDamage()
+            ? new FilledChunks(
+                chunks,
+                damage ->
+                    out.println(
+                        "WARNING: "
+                            + damage
+                            + " The restored file is corrupt; see docs/operate/recovery.md."))
+            : chunks;
     try (var downloads = new Transfers()) {
       for (Map.Entry<String, StoredFile> file : files.entrySet()) {
         String[] name = file.getKey().split("/", 2);
@@ -305,7 +326,7 @@ public final class Restore {
           keepAside(target);
         }
         PrivateFiles.createDirectories(target.getParent());
-        downloads.start(() -> chunks.extract(file.getValue(), file.getKey(), target, progress));
+        downloads.start(() -> content.extract(file.getValue(), file.getKey(), target, progress));
         changed.add(target.getParent());
         if (name[0].equals(Parameters.DN_DATA_DIR.key())
             && target.getFileName().toString().startsWith("manifest-")) {

@@ -3,17 +3,12 @@ package io.sluice.maintenance.store;
 import io.sluice.maintenance.store.StoredFile.Chunk;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongConsumer;
 import java.util.zip.CRC32C;
 
 /** Stores each distinct chunk of files once. Several threads may read, unless one is adding. */
-public abstract class ChunkStore {
+public abstract class ChunkStore implements ChunkSource {
   /** Returns whether a new backup can refer to a chunk without storing it again. */
   protected abstract boolean contains(Chunk chunk) throws IOException;
 
@@ -29,14 +24,6 @@ public abstract class ChunkStore {
 
   /** Stores a chunk, which need not be durable before an index lists it. */
   protected abstract void put(Chunk chunk, byte[] bytes) throws IOException;
-
-  /**
-   * Returns the content of a chunk.
-   *
-   * @param name of the file that it belongs to, for the error message
-   * @throws DamagedBackupException if it is missing, truncated or altered
-   */
-  public abstract byte[] read(Chunk chunk, String name) throws IOException;
 
   /** Fails like {@link #read} for any damage that can be found without a download. */
   public abstract void require(Chunk chunk, String name) throws IOException;
@@ -62,19 +49,5 @@ public abstract class ChunkStore {
       chunks.add(chunk);
     }
     return new StoredFile((int) crc.getValue(), List.copyOf(chunks));
-  }
-
-  /** Writes a file that only its owner can read, syncs it, and reports the length of each chunk. */
-  public final void extract(StoredFile file, String name, Path target, LongConsumer progress)
-      throws IOException {
-    PrivateFiles.createDirectories(target.getParent());
-    try (FileChannel channel = PrivateFiles.create(target)) {
-      OutputStream out = Channels.newOutputStream(channel);
-      for (Chunk chunk : file.chunks()) {
-        out.write(read(chunk, name));
-        progress.accept(chunk.lengthBytes());
-      }
-      channel.force(true);
-    }
   }
 }

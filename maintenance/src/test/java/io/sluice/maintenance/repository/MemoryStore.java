@@ -2,9 +2,11 @@ package io.sluice.maintenance.repository;
 
 import io.sluice.maintenance.objects.ObjectStore;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.ObjLongConsumer;
@@ -20,6 +22,7 @@ final class MemoryStore implements ObjectStore {
   boolean repeatsRequests;
 
   boolean ignoresConditions;
+  final Set<String> unreadable = new HashSet<>();
 
   @Override
   public void list(ObjLongConsumer<String> visitor) {
@@ -27,7 +30,10 @@ final class MemoryStore implements ObjectStore {
   }
 
   @Override
-  public Optional<Versioned> getVersioned(String name) {
+  public Optional<Versioned> getVersioned(String name) throws IOException {
+    if (unreadable.contains(name)) {
+      throw new IOException("Input/output error");
+    }
     return Optional.ofNullable(objects.get(name))
         .map(content -> new Versioned(content, UUID.nameUUIDFromBytes(content).toString()));
   }

@@ -9,6 +9,7 @@ import io.sluice.common.file.DurableFiles;
 import io.sluice.maintenance.repository.core.BackupCatalog;
 import io.sluice.maintenance.store.BackupIndex;
 import io.sluice.maintenance.store.DamagedBackupException;
+import io.sluice.maintenance.store.FilledChunks;
 import io.sluice.maintenance.store.NodeBackup;
 import io.sluice.maintenance.store.StoredFile;
 import java.io.ByteArrayInputStream;
@@ -138,6 +139,30 @@ class RepositoryTest {
   }
 
   @Test
+  void anObjectThatTheStoreCannotReadStopsNoBackup() throws IOException {
+    backUp("a");
+    store.unreadable.addAll(store.names("chunks/"));
+    assertThat(backUp("a").damage()).contains("intact again");
+    assertThat(contents()).containsExactly("a", "a");
+  }
+
+  @Test
+  void aRestoreThatAcceptsDamageGetsTheOtherChunks() throws IOException {
+    backUp("b");
+    String lost = store.names("chunks/").get(0);
+    backUp("abc");
+    store.objects.remove(lost);
+    try (var reader = new RepositoryReader(repository)) {
+      List<String> warnings = new ArrayList<>();
+      Path restored = folder.resolve("restored");
+      new FilledChunks(reader.chunks(), warnings::add)
+          .extract(reader.index(2).files().findFirst().orElseThrow(), FILE, restored, bytes -> {});
+      assertThat(restored).content(StandardCharsets.ISO_8859_1).matches("a{100}\\xFF{100}c{100}");
+      assertThat(warnings).singleElement().asString().contains(FILE);
+    }
+  }
+
+  @Test
   void anUnreadableIndexKeepsItsChunks() throws IOException {
     backUp("a");
     byte[] index = store.objects.get(store.names("indexes/").get(0));
@@ -238,7 +263,7 @@ class RepositoryTest {
   private BackupReport backUp(String letters) throws IOException {
     try (RepositoryRun run = begin(0)) {
       run.complete(copy(run, letters));
-      return run.report();
+      return run.report(0);
     }
   }
 

@@ -43,7 +43,9 @@ public final class BackupSchedule {
     if (requested || !backups.isScheduled()) {
       return true;
     }
-    if (backups.last().isEmpty() || backups.begun() > backups.completed()) {
+    if (backups.last().isEmpty()
+        || !backups.failure().isEmpty()
+        || backups.begun() > backups.completed()) {
       return rested || retryMs == 0;
     }
     BackupsImage.Completed last = backups.last().get();

@@ -7,7 +7,7 @@ import java.util.UUID;
  * The state of the scheduled backups. Immutable.
  *
  * @param restore chosen at random by the latest restore of the cluster
- * @param sinceMs when the schedule was switched on; 0 while it is off
+ * @param sinceMs when the schedule was switched on, or the restored backup began; 0 while it is off
  * @param begun the latest round. It lasts, through any number of attempts, until a backup is
  *     complete.
  * @param failure why the latest attempt has failed; empty if it has not
@@ -20,11 +20,13 @@ public record BackupsImage(
   /**
    * The backup that has ended a round.
    *
+   * @param soundRound the latest round whose backup has no corrupt file
    * @param access a fingerprint of its target and of who had access when it began
    * @param damage what it has found wrong in the target; empty for nothing
    */
   public record Completed(
       long round,
+      long soundRound,
       int number,
       long startedAtMs,
       UUID access,
@@ -45,13 +47,18 @@ public record BackupsImage(
     return last.map(Completed::round).orElse(0L);
   }
 
+  /** Returns the round that counts as completed for the senders. */
+  public long soundRound() {
+    return last.map(Completed::soundRound).orElse(0L);
+  }
+
   /** Returns the time from which on writes may be in no backup. */
   public long unprotectedSinceMs() {
     return last.map(Completed::startedAtMs).orElse(sinceMs);
   }
 
   /** Returns the state of a cluster that was restored with this one. */
-  public BackupsImage restored(UUID id) {
-    return new BackupsImage(Optional.of(id), sinceMs, 0, Optional.empty(), "");
+  public BackupsImage restored(UUID id, long backupMs) {
+    return new BackupsImage(Optional.of(id), isScheduled() ? backupMs : 0, 0, Optional.empty(), "");
   }
 }

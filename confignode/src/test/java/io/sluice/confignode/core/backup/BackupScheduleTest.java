@@ -23,7 +23,7 @@ class BackupScheduleTest {
           Optional.empty(),
           1,
           1,
-          Optional.of(new BackupsImage.Completed(1, 1, 0, ACCESS, 0, 0, "")),
+          Optional.of(new BackupsImage.Completed(1, 1, 1, 0, ACCESS, 0, 0, "")),
           "");
 
   @Test

@@ -3,8 +3,10 @@ package io.sluice.datanode.pipe;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.SpaceQuotaInfo;
 import io.sluice.common.sync.BackupRounds;
-import io.sluice.common.time.MonotonicClock;
 import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.region.compact.FileExpiry;
+import io.sluice.storage.region.compact.PipeFloor;
+import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.region.replica.LocalRegions;
 import io.sluice.sync.sender.SyncSender;
@@ -26,8 +28,6 @@ import java.util.function.Supplier;
  * them (ADR 100). Thread-safe.
  */
 public final class BackupHolds implements BackupListener {
-  /** A position that only advances is not worth a write to flash memory at each heartbeat. */
-  private static final long SAVE_INTERVAL_MS = 600_000;
 
   /**
    * While space is short, each call of {@link #makeRoom} gives up this fraction of the kept files.
@@ -40,8 +40,11 @@ public final class BackupHolds implements BackupListener {
   private final SyncSender sender;
   private final Supplier<Catalog> catalog;
   private final BackupHoldsFile file;
-  private final MonotonicClock clock;
+
   private final Map<Long, BackupHold> holds;
+
+  /** The content of the file. */
+  private Map<Long, BackupHold> saved;
 
   /**
    * By region, the log index up to which files are no longer kept although they are in no backup.
@@ -49,25 +52,22 @@ public final class BackupHolds implements BackupListener {
   private volatile Map<UUID, Long> givenUp = Map.of();
 
   private volatile BooleanSupplier diskShort = () -> false;
-  private long saveAtMs = Long.MIN_VALUE;
+  private volatile FileExpiry expiry = FileExpiry.NEVER;
 
-  BackupHolds(
-      LocalRegions regions,
-      SyncSender sender,
-      Supplier<Catalog> catalog,
-      Path file,
-      MonotonicClock clock) {
+  BackupHolds(LocalRegions regions, SyncSender sender, Supplier<Catalog> catalog, Path file) {
     this.regions = regions;
     this.sender = sender;
     this.catalog = catalog;
     this.file = new BackupHoldsFile(file);
-    this.clock = clock;
-    this.holds = new ConcurrentHashMap<>(this.file.read());
+
+    this.saved = this.file.read();
+    this.holds = new ConcurrentHashMap<>(saved);
   }
 
-  /** Sets the condition under which the disk needs the space. */
-  public void giveUpWhile(BooleanSupplier condition) {
+  /** Sets the condition under which the disk needs the space, and the TTLs that can free it. */
+  public void giveUpWhile(BooleanSupplier condition, FileExpiry ttls) {
     diskShort = condition;
+    expiry = ttls;
   }
 
   /** Returns whether some points that are in no backup may have been removed. */
@@ -75,9 +75,20 @@ public final class BackupHolds implements BackupListener {
     return !givenUp.isEmpty();
   }
 
-  /** Returns the log index after which a pipe keeps its delivered files. */
-  long keptAfter(long pipeNumber, UUID region) {
-    return Math.max(backedUpTo(pipeNumber, region), givenUp.getOrDefault(region, 0L));
+  /** Returns the floor of a pipe with what is kept for a backup, and without what was given up. */
+  PipeFloor adjust(PipeFloor floor, Shipped pipe, UUID region) {
+    long released = givenUp.getOrDefault(region, 0L);
+    PipeFloor kept = floor.keepingAfter(Math.max(backedUpTo(pipe.pipeNumber(), region), released));
+    return pipe.receiver() == null && released > 0
+        ? kept.releasingUpTo(Math.min(released, deliveredTo(pipe, region)))
+        : kept;
+  }
+
+  /** After a restart, a pipe has no position until its receiver answers. */
+  private long deliveredTo(Shipped pipe, UUID region) {
+    return pipe.receiver() != null
+        ? pipe.position()
+        : holds.getOrDefault(pipe.pipeNumber(), BackupHold.EXPECTED).lastPosition(region);
   }
 
   private long backedUpTo(long pipeNumber, UUID region) {
@@ -130,10 +141,25 @@ public final class BackupHolds implements BackupListener {
     }
     BackupHold after = before.after(rounds, selectionRevision, positions);
     holds.computeIfPresent(pipeNumber, (pipe, old) -> rounds.isScheduled() ? after : null);
-    if (after.isWorthSaving(before) || (!after.equals(before) && clock.nowMs() >= saveAtMs)) {
-      file.write(holds);
-      saveAtMs = clock.nowMs() + SAVE_INTERVAL_MS;
+    BackupHold stored = saved.getOrDefault(pipeNumber, BackupHold.EXPECTED);
+    if (after.isWorthSaving(stored) || hasDeliveredFile(stored, after)) {
+      saved = Map.copyOf(holds);
+      file.write(saved);
     }
+  }
+
+  /**
+   * Streamed rows advance a position at each heartbeat, which is not worth a write to flash memory.
+   */
+  private boolean hasDeliveredFile(BackupHold before, BackupHold after) {
+    return regions.all().stream()
+        .anyMatch(
+            region ->
+                region
+                    .image()
+                    .firstFileAfter(before.lastPosition(region.id()))
+                    .filter(next -> next.end() <= after.lastPosition(region.id()))
+                    .isPresent());
   }
 
   /**
@@ -147,7 +173,8 @@ public final class BackupHolds implements BackupListener {
           pipes.stream()
               .mapToLong(pipe -> backedUpTo(pipe.pipeNumber(), region.id()))
               .reduce(Long.MAX_VALUE, Math::min);
-      long delivered = pipes.stream().mapToLong(Shipped::position).min().orElse(0);
+      long delivered =
+          pipes.stream().mapToLong(pipe -> deliveredTo(pipe, region.id())).min().orElse(0);
       long after = Math.max(backedUp, givenUp.getOrDefault(region.id(), 0L));
       long released =
           diskShort.getAsBoolean() || isNearQuota(region)
@@ -160,9 +187,18 @@ public final class BackupHolds implements BackupListener {
     givenUp = next;
   }
 
-  private static long endOfOldest(LocalRegion region, long after, long upTo) {
+  /** Only a file with expired or deleted points can free space. */
+  private long endOfOldest(LocalRegion region, long after, long upTo) {
+    RegionImage image = region.image();
+    long expiredBefore =
+        expiry
+            .of(region.database())
+            .map(now -> now.firstTime(now.ttl().shortestMs()))
+            .orElse(Long.MIN_VALUE);
     long[] ends =
-        region.image().files().stream()
+        image.files().stream()
+            .filter(
+                file -> file.times().first() < expiredBefore || file.end() <= image.lastDeletion())
             .mapToLong(SealedFile::end)
             .filter(end -> after < end && end <= upTo)
             .toArray();

@@ -42,13 +42,14 @@ record BackupHoldsFile(Path file) {
 
   private static BackupHold parse(String[] fields) {
     Map<UUID, BackupHold.Mark> marks = new HashMap<>();
-    for (int i = 5; i < fields.length; i += 4) {
+    for (int i = 5; i < fields.length; i += 5) {
       marks.put(
           UUID.fromString(fields[i]),
           new BackupHold.Mark(
               Long.parseLong(fields[i + 1]),
               Long.parseLong(fields[i + 2]),
-              Long.parseLong(fields[i + 3])));
+              Long.parseLong(fields[i + 3]),
+              Long.parseLong(fields[i + 4])));
     }
     return new BackupHold(
         new BackupRounds(
@@ -70,9 +71,13 @@ record BackupHoldsFile(Path file) {
               .forEach(
                   (region, mark) ->
                       text.append(
-                          " %s %s %s %s"
+                          " %s %s %s %s %s"
                               .formatted(
-                                  region, mark.backedUpTo(), mark.deliveredTo(), mark.round())));
+                                  region,
+                                  mark.backedUpTo(),
+                                  mark.deliveredTo(),
+                                  mark.round(),
+                                  mark.lastPosition())));
           text.append('\n');
         });
     try {

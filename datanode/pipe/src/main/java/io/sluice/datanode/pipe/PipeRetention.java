@@ -72,14 +72,15 @@ final class PipeRetention implements PipeFloors {
   }
 
   private PipeFloor floor(Shipped pipe, LocalRegion region) {
-    return PipeFloor.of(
+    PipeFloor floor =
+        PipeFloor.of(
             region.image(),
             pipe.pipeNumber(),
             pipe.position(),
             pipe.begunTo(),
             pipe.deletions(),
-            swaps.unmerged(pipe, region))
-        .keepingAfter(holds.keptAfter(pipe.pipeNumber(), region.id()));
+            swaps.unmerged(pipe, region));
+    return holds.adjust(floor, pipe, region.id());
   }
 
   @Override

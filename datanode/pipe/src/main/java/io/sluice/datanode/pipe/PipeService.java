@@ -142,8 +142,7 @@ public final class PipeService implements AutoCloseable {
             localRegions,
             sender,
             clusterRegions::catalog,
-            options.folder().resolve("backup-holds"),
-            clock);
+            options.folder().resolve("backup-holds"));
     sender.reportBackupsTo(holds);
     table = openTable(options, baselines, clock);
     receivers =

@@ -75,7 +75,9 @@ public record BackupCatalog(
         check);
   }
 
-  /** Removes the backups that a retention does not keep. */
+  /**
+   * Removes the backups that a retention does not keep, and with them what earlier runs have left.
+   */
   public BackupCatalog retaining(BackupRetention retention) {
     NavigableMap<Integer, Long> timesMs = new TreeMap<>();
     backups.forEach(backup -> timesMs.put(backup.number(), backup.startedAtMs()));
@@ -83,18 +85,14 @@ public record BackupCatalog(
     return new BackupCatalog(
         owner,
         run,
-        sweptTo,
+        kept.size() < backups.size() ? Math.max(sweptTo, run - 1) : sweptTo,
         backups.stream().filter(backup -> kept.contains(backup.number())).toList(),
         pending,
         check);
   }
 
-  public Optional<Entry> latest() {
-    return backups.stream().reduce((older, newer) -> newer);
-  }
-
   public int nextNumber() {
-    return latest().map(Entry::number).orElse(0) + 1;
+    return backups.stream().mapToInt(Entry::number).max().orElse(0) + 1;
   }
 
   /** Returns the indexes of the complete backups and of the pending one. */

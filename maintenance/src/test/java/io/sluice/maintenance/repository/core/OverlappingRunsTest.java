@@ -80,7 +80,11 @@ class OverlappingRunsTest {
 
     Run(Random random, boolean completes) {
       contents = random.longs(2, 0, CONTENTS).boxed().collect(Collectors.toSet());
-      steps.add(() -> commit(seen.claimedBy(OWNER)));
+      steps.add(
+          () ->
+              commit(
+                  seen.claimedBy(OWNER)
+                      .retaining(random.nextInt(8) == 0 ? BackupRetention.parse("1") : KEEP)));
       steps.add(() -> inventory = new Inventory(objects, Set.of()));
       if (random.nextBoolean()) {
         steps.add(this::deleteGarbage);

@@ -212,8 +212,7 @@ public final class CompactionPlan {
       return floors.stream().noneMatch(floor -> zone(floor, file) == Zone.BEGUN);
     }
     // A transfer may begin before the merge does, and the true position may be further.
-    return (!file.loaded() || file.end() <= settledIndex)
-        && floors.stream().allMatch(floor -> file.end() <= floor.position());
+    return (!file.loaded() || file.end() <= settledIndex) && receivedByAll(file);
   }
 
   private boolean together(SealedFile older, SealedFile newer) {
@@ -240,7 +239,10 @@ public final class CompactionPlan {
 
   private enum Zone {
     RECEIVED,
-    /** Received, but not yet in a backup of the receiver. */
+    /**
+     * Received, but not yet in a backup of the receiver. A merge would make older points wait for
+     * newer ones.
+     */
     KEPT,
     BEGUN,
     AHEAD

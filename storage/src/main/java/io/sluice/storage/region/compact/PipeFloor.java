@@ -67,4 +67,13 @@ public record PipeFloor(
     return new PipeFloor(
         position, begunTo, deletions, Math.min(deliveredTo, index), unmerged, index);
   }
+
+  /**
+   * Returns this floor for a pipe that had once delivered the files up to {@code index}, which may
+   * expire.
+   */
+  public PipeFloor releasingUpTo(long index) {
+    return new PipeFloor(
+        position, begunTo, deletions, Math.max(deliveredTo, index), unmerged, backedUpTo);
+  }
 }

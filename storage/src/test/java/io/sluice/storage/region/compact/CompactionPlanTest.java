@@ -94,12 +94,13 @@ class CompactionPlanTest {
   }
 
   @Test
-  void filesInNoBackupAreMergedButKeepTheirDeletedPoints() {
-    PipeFloor kept = new PipeFloor(200, 200, false).keepingAfter(20);
-    assertThat(plan(equalFiles(20), kept)).contains(new Compact(20, 200, false));
+  void filesInNoBackupAreMergedOnlyIfTheyAreManyAndKeepTheirDeletedPoints() {
+    PipeFloor kept = new PipeFloor(MANY * 10, MANY * 10, false).keepingAfter(20);
+    assertThat(plan(equalFiles(MANY - 1), kept)).isEmpty();
     Change deletion =
         new Change.PointsHidden("root.x.d", List.of("s"), new Hidden(TimeRange.ALL, 85));
-    assertThat(plan(equalFiles(20).replay(deletion), kept)).contains(new Compact(80, 200, false));
+    assertThat(plan(equalFiles(MANY).replay(deletion), kept))
+        .contains(new Compact(80, MANY * 10, false));
   }
 
   @Test

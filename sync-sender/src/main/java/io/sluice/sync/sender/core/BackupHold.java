@@ -17,23 +17,25 @@ public record BackupHold(BackupRounds rounds, int revision, Map<UUID, Mark> mark
   public static final BackupHold EXPECTED = new BackupHold(BackupRounds.NONE, 0, Map.of());
 
   /**
-   * Two log indexes of a region.
+   * Log indexes of a region.
    *
    * @param deliveredTo had arrived before the successor of {@code round} began
+   * @param lastPosition the latest position that was known
    */
-  public record Mark(long backedUpTo, long deliveredTo, long round) {
-    private static final Mark NONE = new Mark(0, 0, 0);
+  public record Mark(long backedUpTo, long deliveredTo, long round, long lastPosition) {
+    private static final Mark NONE = new Mark(0, 0, 0, 0);
 
     private Mark after(BackupRounds now, long position) {
       boolean covered = now.completed() > round;
       long backedUp = covered ? deliveredTo : backedUpTo;
       if (position == 0) {
-        return new Mark(backedUp, deliveredTo, round);
+        return new Mark(backedUp, deliveredTo, round, lastPosition);
       }
       // Replacing the mark that the running backup will cover could postpone it forever.
       return covered || round == now.begun()
-          ? new Mark(Math.min(backedUp, position), position, now.begun())
-          : new Mark(Math.min(backedUp, position), Math.min(deliveredTo, position), round);
+          ? new Mark(Math.min(backedUp, position), position, now.begun(), position)
+          : new Mark(
+              Math.min(backedUp, position), Math.min(deliveredTo, position), round, position);
     }
   }
 
@@ -58,7 +60,7 @@ public record BackupHold(BackupRounds rounds, int revision, Map<UUID, Mark> mark
           (region, position) ->
               next.put(
                   region,
-                  marks.getOrDefault(region, new Mark(0, 0, now.begun())).after(now, position)));
+                  marks.getOrDefault(region, new Mark(0, 0, now.begun(), 0)).after(now, position)));
     }
     return new BackupHold(now, selection, next);
   }
@@ -66,6 +68,11 @@ public record BackupHold(BackupRounds rounds, int revision, Map<UUID, Mark> mark
   /** Returns the log index up to which a region is in a backup. */
   public long backedUpTo(UUID region) {
     return marks.getOrDefault(region, Mark.NONE).backedUpTo();
+  }
+
+  /** Returns the position that the receiver had at the last contact. */
+  public long lastPosition(UUID region) {
+    return marks.getOrDefault(region, Mark.NONE).lastPosition();
   }
 
   /**
