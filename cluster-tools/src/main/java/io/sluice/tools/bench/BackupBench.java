@@ -12,12 +12,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /** Measures backups to a bucket and restores from it, at two sizes and with a heap of 256 MB. */
@@ -30,6 +34,8 @@ public final class BackupBench implements Callable<Integer> {
 
   /** As many as a restore uses. */
   private static final int CONNECTIONS = 5;
+
+  private static final int BLOCK_BYTES = 4_096;
 
   /** Each device has a million points. */
   private static final Workload WORKLOAD = new Workload(1, 10, 100_000, 10_000, 1);
@@ -80,9 +86,13 @@ public final class BackupBench implements Callable<Integer> {
     double fullSeconds = run(prefix, "backup");
     List<String> objects = bucket.list(prefix);
     List<Path> files = node.tsFiles();
+    Set<UUID> blocks = blocksOnDisk();
 
     growTo(size + Math.max(1, millionPoints / 10));
     double changedBytes =
+        (double) BLOCK_BYTES
+            * blocksOnDisk().stream().filter(block -> !blocks.contains(block)).count();
+    double newFileBytes =
         node.tsFiles().stream()
             .filter(file -> !files.contains(file))
             .mapToDouble(file -> file.toFile().length())
@@ -104,10 +114,29 @@ public final class BackupBench implements Callable<Integer> {
     Figures figures = Figures.medians(restores);
     figures.put("full_backup_mb", bytesOf(objects) / 1e6);
     figures.put("full_backup_s", fullSeconds);
-    figures.put("new_data_files_mb", changedBytes / 1e6);
+    figures.put("changed_mb", changedBytes / 1e6);
+    figures.put("new_data_files_mb", newFileBytes / 1e6);
     figures.put("incremental_backup_s", incrementSeconds);
     figures.put("uploaded_to_changed_ratio", uploadedBytes / changedBytes);
+    figures.put("uploaded_to_new_data_files_ratio", uploadedBytes / newFileBytes);
     return figures;
+  }
+
+  /** Returns the hashes of all blocks of the node's files, which include its logs. */
+  private Set<UUID> blocksOnDisk() throws IOException {
+    Set<UUID> hashes = new HashSet<>();
+    try (Stream<Path> files = Files.walk(node.home().resolve("data"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        try (InputStream in = Files.newInputStream(file)) {
+          for (byte[] block = in.readNBytes(BLOCK_BYTES);
+              block.length > 0;
+              block = in.readNBytes(BLOCK_BYTES)) {
+            hashes.add(UUID.nameUUIDFromBytes(block));
+          }
+        }
+      }
+    }
+    return hashes;
   }
 
   /** Leaves the node stopped, so that its files can be compared. */
