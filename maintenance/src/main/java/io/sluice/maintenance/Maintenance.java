@@ -98,14 +98,17 @@ public record Maintenance(
       int keep = arguments.number("--keep", 1).orElse(Integer.MAX_VALUE);
       Backup.run(
           node(arguments), arguments.path("--to").orElseThrow(), keep, WallClock.SYSTEM, out);
-    } else if (arguments.has("--init")) {
-      target(arguments).init();
+      return;
+    }
+    TargetCommands target = target(arguments);
+    if (arguments.has("--init")) {
+      target.init();
     } else if (arguments.has("--take-over")) {
-      target(arguments).takeOver(node(arguments));
-    } else if (target(arguments).settings().get(BackupParameters.TARGET).isEmpty()) {
+      target.takeOver(node(arguments));
+    } else if (target.settings().get(BackupParameters.TARGET).isEmpty()) {
       throw new UsageException("--to DIR is required unless backup_target is set");
     } else {
-      target(arguments).backUpNow(node(arguments));
+      target.backUpNow(node(arguments));
     }
   }
 

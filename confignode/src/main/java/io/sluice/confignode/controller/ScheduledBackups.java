@@ -207,12 +207,13 @@ public final class ScheduledBackups implements AutoCloseable {
                     .setStartedAtMs(last.startedAtMs())
                     .setSizeBytes(last.sizeBytes())
                     .setUploadedBytes(last.uploadedBytes()));
-    if (row.getTarget().isEmpty() && backups.failure().isEmpty()) {
-      return row.setState("OFF").setMessage("backup_target is not set");
-    }
+
     if (!backups.failure().isEmpty()) {
       return row.setState(doing.isPresent() ? "RETRYING" : "FAILED")
           .setMessage(doing.map(now -> now + ". Last failure: ").orElse("") + backups.failure());
+    }
+    if (row.getTarget().isEmpty()) {
+      return row.setState("OFF").setMessage("backup_target is not set");
     }
     return doing.isPresent() || backups.last().isEmpty()
         ? row.setState("RUNNING").setMessage(doing.orElse("Starting"))

@@ -130,7 +130,7 @@ public final class BackupDirectory implements BackupSource, BackupTarget {
   }
 
   /** Returns the latest complete backup that is readable, or else the pending one. */
-  public Optional<BackupIndex> latestReadable() throws IOException {
+  private Optional<BackupIndex> latestReadable() throws IOException {
     return numbers().stream()
         .sorted(Comparator.reverseOrder())
         .flatMap(number -> readIfPossible(indexFile(number)).stream())

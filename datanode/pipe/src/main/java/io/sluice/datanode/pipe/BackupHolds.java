@@ -166,8 +166,13 @@ public final class BackupHolds implements BackupListener {
    * Gives up the oldest kept files of the regions that lack space. One thread calls this regularly.
    */
   void makeRoom() {
+    if (holds.isEmpty()) {
+      givenUp = Map.of();
+      return;
+    }
+    boolean lacksSpace = diskShort.getAsBoolean();
     Map<UUID, Long> next = new HashMap<>();
-    for (LocalRegion region : holds.isEmpty() ? List.<LocalRegion>of() : regions.all()) {
+    for (LocalRegion region : regions.all()) {
       List<Shipped> pipes = sender.shipped(region.id());
       long backedUp =
           pipes.stream()
@@ -177,9 +182,7 @@ public final class BackupHolds implements BackupListener {
           pipes.stream().mapToLong(pipe -> deliveredTo(pipe, region.id())).min().orElse(0);
       long after = Math.max(backedUp, givenUp.getOrDefault(region.id(), 0L));
       long released =
-          diskShort.getAsBoolean() || isNearQuota(region)
-              ? endOfOldest(region, after, delivered)
-              : after;
+          lacksSpace || isNearQuota(region) ? endOfOldest(region, after, delivered) : after;
       if (released > backedUp) {
         next.put(region.id(), released);
       }
