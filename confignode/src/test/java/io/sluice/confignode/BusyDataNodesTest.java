@@ -29,8 +29,7 @@ class BusyDataNodesTest {
   /** Longer than the test: a thread that makes such a call does nothing else. */
   private static final int CALL_MS = 300_000;
 
-  private static final ConfigNodeOptions.Tuning TUNING =
-      new ConfigNodeOptions.Tuning(50, 30_000, CALL_MS, 10_000, 300, 600, 30_000, 50, 16 << 10);
+  private static final ConfigNodeOptions.Tuning TUNING = Tunings.alone(30_000, CALL_MS, 10_000);
 
   @TempDir Path folder;
 

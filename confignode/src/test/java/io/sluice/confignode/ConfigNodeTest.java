@@ -42,7 +42,7 @@ class ConfigNodeTest {
   @TempDir Path folder;
 
   private ConfigNode started(ConfigNodeOptions options) throws IOException, InterruptedException {
-    return started(options, Tunings.QUICK);
+    return started(options, Tunings.ALONE);
   }
 
   private static ConfigNode started(ConfigNodeOptions options, ConfigNodeOptions.Tuning tuning)
@@ -185,7 +185,7 @@ class ConfigNodeTest {
 
   @Test
   void aSilentNodeIsUnknownOnlyAfterTheLimitAndRunningWhenItAnswersAgain() throws Exception {
-    ConfigNodeOptions.Tuning tuning = Tunings.QUICK.withHeartbeats(50, 3_000);
+    ConfigNodeOptions.Tuning tuning = Tunings.ALONE.withHeartbeats(50, 3_000);
     try (ConfigNode node = started(initialMember(), tuning);
         TestClient client = new TestClient(node.internal());
         FakeDataNode one = new FakeDataNode()) {
@@ -378,7 +378,7 @@ class ConfigNodeTest {
             TimePrecision.MILLISECOND,
             1,
             0.05,
-            Tunings.QUICK,
+            Tunings.ALONE,
             NodeTls.OFF);
     try (ConfigNode node = started(moved);
         TestClient client = new TestClient(node.internal())) {

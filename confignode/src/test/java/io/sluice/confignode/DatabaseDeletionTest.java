@@ -33,9 +33,7 @@ class DatabaseDeletionTest {
 
   @BeforeEach
   void start() throws Exception {
-    var tuning =
-        new ConfigNodeOptions.Tuning(
-            50, 3_000, CALL_TIMEOUT_MS, 10_000, 300, 600, 30_000, 1_000, 1 << 20);
+    var tuning = Tunings.alone(3_000, CALL_TIMEOUT_MS, 10_000);
     node =
         new ConfigNode(
             ConfigNodeOptions.initialMember(folder.resolve("cn"), "edge").withTuning(tuning),

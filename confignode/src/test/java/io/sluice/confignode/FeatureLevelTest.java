@@ -38,7 +38,7 @@ class FeatureLevelTest {
   void start() throws Exception {
     node =
         new ConfigNode(
-            ConfigNodeOptions.initialMember(folder, "edge").withTuning(Tunings.QUICK),
+            ConfigNodeOptions.initialMember(folder, "edge").withTuning(Tunings.ALONE),
             new SimpleMeterRegistry());
     node.start();
     client = new TestClient(node.internal());

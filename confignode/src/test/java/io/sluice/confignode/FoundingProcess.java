@@ -11,7 +11,7 @@ final class FoundingProcess {
     ConfigNode node =
         new ConfigNode(
             ConfigNodeOptions.initialMember(Path.of(arguments[0]), "edge")
-                .withTuning(Tunings.QUICK),
+                .withTuning(Tunings.ALONE),
             new SimpleMeterRegistry());
     node.start();
     System.out.println("port=" + node.internal().port());

@@ -35,14 +35,14 @@ class MembershipTest {
 
   @BeforeEach
   void start() throws IOException, InterruptedException {
-    startConfigNode(Tunings.QUICK.unknownAfterMs());
+    startConfigNode(Tunings.ALONE.unknownAfterMs());
   }
 
   private void startConfigNode(long unknownAfterMs) throws IOException, InterruptedException {
     node =
         new ConfigNode(
             ConfigNodeOptions.initialMember(folder.resolve("cn"), "edge")
-                .withTuning(Tunings.QUICK.withHeartbeats(50, unknownAfterMs)),
+                .withTuning(Tunings.ALONE.withHeartbeats(50, unknownAfterMs)),
             new SimpleMeterRegistry());
     node.start();
     client = new TestClient(node.internal());
@@ -161,7 +161,7 @@ class MembershipTest {
             org.assertj.core.groups.Tuple.tuple(3, ReplicaStatus.ADDING));
     Status again = client.call(c -> c.extendRegion(region.getId(), 2));
     assertThat(again.getMessage()).startsWith("region 0 is being changed (MIGRATE REGION 0");
-    restartConfigNode(Tunings.QUICK.unknownAfterMs());
+    restartConfigNode(Tunings.ALONE.unknownAfterMs());
     fakes.get(2).refusal = null;
     awaitRest();
     assertThat(groups.members(region.getUuid())).containsOnlyKeys(3);

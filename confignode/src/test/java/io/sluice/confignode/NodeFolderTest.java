@@ -19,7 +19,7 @@ class NodeFolderTest {
 
   private void startAndStop() throws Exception {
     ConfigNodeOptions options =
-        ConfigNodeOptions.initialMember(folder, "edge").withTuning(Tunings.QUICK);
+        ConfigNodeOptions.initialMember(folder, "edge").withTuning(Tunings.ALONE);
     try (ConfigNode node = new ConfigNode(options, new SimpleMeterRegistry())) {
       node.start();
     }

@@ -37,8 +37,7 @@ class PendingDropTest {
   }
 
   private void open() throws Exception {
-    var tuning =
-        new ConfigNodeOptions.Tuning(50, 60_000, 10_000, 10_000, 300, 600, 30_000, 1_000, 1 << 20);
+    var tuning = Tunings.alone(60_000, 10_000, 10_000);
     node =
         new ConfigNode(
             ConfigNodeOptions.initialMember(folder.resolve("cn"), "edge").withTuning(tuning),

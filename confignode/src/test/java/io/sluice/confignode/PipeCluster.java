@@ -8,6 +8,7 @@ import io.sluice.common.rpc.NodeState;
 import io.sluice.common.rpc.NodeStatus;
 import io.sluice.common.rpc.PipeStatus;
 import io.sluice.common.rpc.PipeView;
+import io.sluice.common.rpc.PipesResp;
 import io.sluice.common.rpc.Status;
 import java.nio.file.Path;
 import java.util.Map;
@@ -45,9 +46,7 @@ abstract class PipeCluster {
   }
 
   void startConfigNode(int unknownAfterMs, int callTimeoutMs) throws Exception {
-    var tuning =
-        new ConfigNodeOptions.Tuning(
-            50, unknownAfterMs, callTimeoutMs, 10_000, 300, 600, 30_000, 1_000, 1 << 20);
+    var tuning = Tunings.alone(unknownAfterMs, callTimeoutMs, 10_000);
     node =
         new ConfigNode(
             ConfigNodeOptions.initialMember(folder.resolve("cn"), "edge").withTuning(tuning),
@@ -78,8 +77,9 @@ abstract class PipeCluster {
 
   Map<String, PipeStatus> shown() throws TException {
     Map<String, PipeStatus> shown = new java.util.LinkedHashMap<>();
-    client
-        .call(c -> c.getPipes(""))
+    PipesResp answer = client.call(c -> c.getPipes(""));
+    ok(answer.getStatus());
+    answer
         .getPipes()
         .forEach(view -> shown.put(view.getPipe().getName(), view.getPipe().getStatus()));
     return shown;

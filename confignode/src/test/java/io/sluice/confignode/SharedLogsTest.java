@@ -37,7 +37,7 @@ class SharedLogsTest {
   void start() throws Exception {
     node =
         new ConfigNode(
-            ConfigNodeOptions.initialMember(folder.resolve("cn"), "edge").withTuning(Tunings.QUICK),
+            ConfigNodeOptions.initialMember(folder.resolve("cn"), "edge").withTuning(Tunings.ALONE),
             new SimpleMeterRegistry());
     node.start();
     client = new TestClient(node.internal());

@@ -14,8 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("cluster")
 @Tag("essential")
 class SlowLogTest {
-  private static final ConfigNodeOptions.Tuning IMPATIENT =
-      new ConfigNodeOptions.Tuning(50, 1_500, 1_000, 1, 300, 600, 30_000, 50, 16 << 10);
+  private static final ConfigNodeOptions.Tuning IMPATIENT = Tunings.alone(1_500, 1_000, 1);
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 

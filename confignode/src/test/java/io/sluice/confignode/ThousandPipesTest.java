@@ -43,7 +43,15 @@ class ThousandPipesTest {
             ConfigNodeOptions.initialMember(folder.resolve("cn"), "edge")
                 .withTuning(
                     new ConfigNodeOptions.Tuning(
-                        100, 60_000, 10_000, 30_000, 1_000, 2_000, 30_000, 500, 1 << 20)),
+                        100,
+                        60_000,
+                        10_000,
+                        30_000,
+                        Tunings.LONE_ELECTION_MS / 2,
+                        Tunings.LONE_ELECTION_MS,
+                        30_000,
+                        500,
+                        1 << 20)),
             registry);
     node.start();
     client = new TestClient(node.internal());

@@ -5,9 +5,13 @@ package io.sluice.confignode;
  * failed: tests that want that say so, by {@link ConfigNodeOptions.Tuning#withHeartbeats}.
  */
 final class Tunings {
-  /** Elections within half a second: for a ConfigNode that is alone. */
-  static final ConfigNodeOptions.Tuning QUICK =
-      new ConfigNodeOptions.Tuning(50, 30_000, 10_000, 10_000, 300, 600, 30_000, 50, 16 << 10, 100);
+  /**
+   * The election timeout of a ConfigNode without peers. Ratis deposes even such a leader if its JVM
+   * pauses for longer. The first election has its own, short timeout.
+   */
+  static final int LONE_ELECTION_MS = 30_000;
+
+  static final ConfigNodeOptions.Tuning ALONE = alone(30_000, 10_000, 10_000);
 
   /** Elections as in operation: for members that are not to lose their leader by chance. */
   static final ConfigNodeOptions.Tuning STEADY =
@@ -15,4 +19,20 @@ final class Tunings {
           50, 30_000, 10_000, 10_000, 1_000, 2_000, 60_000, 50, 16 << 10, 100);
 
   private Tunings() {}
+
+  /** Returns the tuning of a ConfigNode without peers. */
+  static ConfigNodeOptions.Tuning alone(
+      long unknownAfterMs, int callTimeoutMs, long statementTimeoutMs) {
+    return new ConfigNodeOptions.Tuning(
+        50,
+        unknownAfterMs,
+        callTimeoutMs,
+        statementTimeoutMs,
+        LONE_ELECTION_MS / 2,
+        LONE_ELECTION_MS,
+        30_000,
+        50,
+        16 << 10,
+        100);
+  }
 }
