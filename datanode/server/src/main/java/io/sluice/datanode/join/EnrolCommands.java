@@ -24,7 +24,11 @@ import java.util.Optional;
  * launcher start the node, and reports the node's result.
  */
 public record EnrolCommands(
-    Settings settings, Map<String, String> environment, PrintStream out, PrintStream err) {
+    Settings settings,
+    Map<String, String> environment,
+    MonotonicClock clock,
+    PrintStream out,
+    PrintStream err) {
   private static final int EXIT_FAILED = 1;
   private static final int EXIT_PENDING = 3;
 
@@ -34,7 +38,14 @@ public record EnrolCommands(
   /** Tells the launcher to restart the node. */
   private static final int EXIT_RESTART = 11;
 
-  private static final long WAIT_MS = 30_000;
+  /**
+   * The wait for the node's first attempt, which creates keys and can be slow on a busy machine.
+   */
+  private static final long ANSWER_WAIT_MS = 180_000;
+
+  /** The total wait if an attempt has failed and the node repeats it. */
+  private static final long RETRY_WAIT_MS = 30_000;
+
   private static final long POLL_MS = 200;
 
   /** Takes the command, {@code running} or {@code stopped} for the node, and the arguments. */
@@ -43,7 +54,8 @@ public record EnrolCommands(
     try {
       Settings settings = Settings.ofThisProcess();
       status =
-          new EnrolCommands(settings, System.getenv(), System.out, System.err)
+          new EnrolCommands(
+                  settings, System.getenv(), MonotonicClock.SYSTEM, System.out, System.err)
               .run(
                   arguments[0],
                   arguments[1].equals("running"),
@@ -173,13 +185,17 @@ public record EnrolCommands(
     RequestFile file = RequestFile.of(settings, AuthorityJob.KIND);
     Result result = await(file, request);
     if (result.state() == State.WAITING) {
-      // The node must not set a password later that nobody has seen.
+      // This prevents further attempts. One that has begun can still set the password.
       Files.deleteIfExists(file.request());
     }
-    if (result.passwordSet() && variable("SLUICE_ROOT_PASSWORD").isEmpty()) {
-      out.println(
-          "The password of root is now this one, which is not shown again: "
-              + request.get(AuthorityJob.ROOT_PASSWORD));
+    if (variable("SLUICE_ROOT_PASSWORD").isEmpty()) {
+      String password = request.get(AuthorityJob.ROOT_PASSWORD);
+      if (result.passwordSet()) {
+        out.println("The password of root is now this one, which is not shown again: " + password);
+      } else if (result.state() == State.WAITING) {
+        out.println(
+            "If root has its default password, the node may still change it to: " + password);
+      }
     }
     if (result.state() != State.DONE) {
       throw new RejectedException("The authority was not created. " + result.message());
@@ -213,12 +229,14 @@ public record EnrolCommands(
     Map<String, String> asked = file.submit(request);
     Result latest =
         new Result(State.WAITING, "The node has not answered. See its node.log.", false);
-    Backoff backoff = Backoff.within(MonotonicClock.SYSTEM, WAIT_MS, POLL_MS);
+    Backoff retries = Backoff.within(clock, RETRY_WAIT_MS, POLL_MS);
+    Backoff backoff = Backoff.within(clock, ANSWER_WAIT_MS, POLL_MS);
     while (latest.state() == State.WAITING && !backoff.expired()) {
       backoff.pause();
       Result now = file.resultOf(asked).orElse(latest);
       if (now.state() == State.WAITING && !now.equals(latest)) {
         err.println("waiting: " + now.message());
+        backoff = retries;
       }
       latest = now;
     }
