@@ -52,6 +52,19 @@ class ReplicasIT {
       }
       each.resume();
     }
+    // New databases avoid logs with a recovering replica, which would skew the leaders.
+    try (Sql sql = Sql.at(node(0))) {
+      await()
+          .atMost(RECOVERY_MAX)
+          .ignoreExceptions()
+          .untilAsserted(
+              () -> {
+                Sql.Table shown = sql.table("SHOW REGIONS");
+                assertThat(shown.rows())
+                    .extracting(row -> shown.value(row, "Status"))
+                    .containsOnly("Running");
+              });
+    }
   }
 
   private static LocalNode leaderOf(Sql sql, String database) throws Exception {
