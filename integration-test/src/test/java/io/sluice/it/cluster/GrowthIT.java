@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -56,12 +57,13 @@ class GrowthIT {
           "START PIPE p");
       new Thread(writer, "sensors").start();
       awaitEven(first, List.of(12L), List.of(12L));
+      writeCheckpoints(edge, atEdge);
 
       LocalNode second = cloud.addDataNode();
       LocalNode third = cloud.addDataNode();
       second.start();
       third.start();
-      long sessionsFromStart = sessionsFromStart(edge);
+      long sessionsFromStart = sessions(edge, "0").count();
       killDuring(first, "MOVE", first);
       awaitEven(first, List.of(4L, 4L, 4L), List.of(4L, 4L, 4L));
 
@@ -75,7 +77,7 @@ class GrowthIT {
       killDuring(first, "SPLIT|MOVE", third);
       awaitEven(first, List.of(9L, 9L, 9L, 9L), List.of(3L, 3L, 3L, 3L));
 
-      assertThat(sessionsFromStart(edge)).isPositive().isEqualTo(sessionsFromStart);
+      assertThat(sessions(edge, "0").count()).isPositive().isEqualTo(sessionsFromStart);
       writing.set(false);
       long rows = writer.get();
       List<String> written = atEdge.points(ALL);
@@ -106,10 +108,30 @@ class GrowthIT {
     }
   }
 
-  private static long sessionsFromStart(LocalNode edge) throws IOException {
-    return Files.readAllLines(edge.home().resolve("logs/standalone/sync.log")).stream()
-        .filter(line -> line.endsWith("start at 0"))
-        .count();
+  /**
+   * Restarts the pipe until every database has resumed from a checkpoint. While rows stream, the
+   * first one takes ten seconds, and an earlier kill would make the next session start at 0.
+   */
+  private static void writeCheckpoints(LocalNode edge, Sql sql) {
+    await()
+        .atMost(LONG)
+        .pollInterval(Duration.ofSeconds(2))
+        .until(
+            () -> {
+              if (sessions(edge, "[1-9]\\d*").distinct().count() == DATABASES) {
+                return true;
+              }
+              sql.run("STOP PIPE p", "START PIPE p");
+              return false;
+            });
+  }
+
+  /** Returns the database of each session whose start position matches a regular expression. */
+  private static Stream<String> sessions(LocalNode edge, String start) throws IOException {
+    return Pattern.compile("(?m) of (\\S+): connected to .* start at " + start + "$")
+        .matcher(Files.readString(edge.home().resolve("logs/standalone/sync.log")))
+        .results()
+        .map(line -> line.group(1));
   }
 
   private static void killDuring(LocalNode observer, String actions, LocalNode victim)
