@@ -341,6 +341,7 @@ public final class DataNode implements AutoCloseable {
                 node.tls,
                 new DataNodeService.Processor<>(service)))
         .start();
+    regions.peers.markListening();
     cluster.identity.start();
   }
 

@@ -133,6 +133,7 @@ public abstract class LoopbackNode {
     }
     join(Files.createDirectories(folder.resolve("system")));
     open();
+    peers.markListening();
     alive = true;
     cluster.refresh();
   }

@@ -74,7 +74,7 @@ public interface PeerReplicas {
 
   /**
    * Asks a node whether it {@link #reaches} this one. Does not block. The result is empty if the
-   * node does not answer.
+   * node does not answer, or if this one does not listen yet.
    */
   CompletableFuture<Optional<Boolean>> callBack(int node);
 

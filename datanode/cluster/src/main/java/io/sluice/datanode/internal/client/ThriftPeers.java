@@ -63,6 +63,7 @@ public final class ThriftPeers implements PeerReplicas, AutoCloseable {
   private final CatalogCache catalog;
   private final Options options;
   private volatile RateLimiter imageRate = RateLimiter.NONE;
+  private volatile boolean listening;
   private final MonotonicClock clock;
   private final InternalClients<DataNodeService.Client> clients;
   private final CallBacks<DataNodeService.Client> callBacks;
@@ -202,11 +203,17 @@ public final class ThriftPeers implements PeerReplicas, AutoCloseable {
     }
   }
 
+  /** Records that the internal port is open. Before that, a failed call proves no firewall. */
+  public void markListening() {
+    listening = true;
+  }
+
   @Override
   public CompletableFuture<Optional<Boolean>> callBack(int node) {
     return catalog
         .index()
         .dataNode(node)
+        .filter(peer -> listening)
         .map(peer -> callBacks.ask(peer.getInternal(), client -> client.callBack(selfId)))
         .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
   }

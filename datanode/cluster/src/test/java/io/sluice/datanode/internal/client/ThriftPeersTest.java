@@ -103,6 +103,22 @@ class ThriftPeersTest {
   }
 
   @Test
+  void aClosedPortIsNoFaultWhileTheNodeStarts() throws Exception {
+    here.server.close();
+    try (var starting =
+        new ThriftPeers(
+            here.id,
+            here.catalog,
+            ThriftPeers.Options.DEFAULT,
+            NodeTls.OFF,
+            MonotonicClock.SYSTEM)) {
+      assertThat(starting.callBack(there.id).get()).isEmpty();
+      starting.markListening();
+      assertThat(starting.callBack(there.id).get()).contains(false);
+    }
+  }
+
+  @Test
   void anImageIsCopiedWithItsFolders() throws Exception {
     listed("manifest-7", 1_000);
     listed("files/00000000000000000012.tsfile", LARGE_BYTES);
@@ -114,6 +130,7 @@ class ThriftPeersTest {
     assertThat(region.openImages).as("closed there").hasValue(0);
   }
 
+  @Test
   void theMetadataOfAnImageIsCopiedWithoutItsSealedFiles() throws Exception {
     DurableImage.Entry manifest = listed("manifest-7", 1_000);
     listed("files/1.tsfile", 100);
