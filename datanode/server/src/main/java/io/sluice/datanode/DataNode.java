@@ -1,6 +1,7 @@
 package io.sluice.datanode;
 
 import io.sluice.common.config.HostPort;
+import io.sluice.common.config.MqttParameters;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
 import io.sluice.common.feature.Feature;
@@ -26,6 +27,7 @@ import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.catalog.SureExpiry;
 import io.sluice.datanode.continuous.StartedRuns;
 import io.sluice.datanode.engine.Engine;
+import io.sluice.datanode.ingest.IngestThreads;
 import io.sluice.datanode.internal.client.ClusterTasks;
 import io.sluice.datanode.internal.client.ReceivingCluster;
 import io.sluice.datanode.internal.client.ScrubbedCluster;
@@ -160,7 +162,13 @@ public final class DataNode implements AutoCloseable {
             node.settings.precision(), node.metrics.registry(), WallClock.SYSTEM, node.clock);
     HistorySampler sampler = new HistorySampler(cluster.nodeId(), regions.host, pipes, node.clock);
     HttpService.start(node, cluster, problems, sessions, lines, sampler, resources);
-    MqttStartup.start(node, cluster, sessions, lines, problems, resources);
+    IngestThreads ingestion =
+        resources.add(
+            new IngestThreads(
+                node.settings.get(MqttParameters.HANDLERS),
+                node.settings.get(MqttParameters.SYNC_WINDOW_MS),
+                node.clock));
+    MqttStartup.start(node, cluster, sessions, lines, problems, ingestion);
     publishMetrics(pipes, clients, unknown);
     // These run first at a stop, while the node still serves and forwards requests.
     resources.add(

@@ -58,8 +58,8 @@ public final class MqttDryRun {
     if (topic.isEmpty() || topic.contains("+") || topic.contains("#")) {
       throw new IOException("the topic of a message cannot be empty or contain + or #");
     }
-    Path file = settings.confFile(MqttRulesFile.NAME);
-    Rules rules = MqttRulesFile.read(file).rules();
+    Path file = MqttStartup.RULES.file(settings);
+    Rules rules = MqttStartup.RULES.read(file);
     Rule rule = rules.match(topic);
     if (rule.line() > 0) {
       out.accept("Rule [%s] in line %d".formatted(rule.filter(), rule.line()));

@@ -4,13 +4,16 @@ import io.sluice.common.config.MqttParameters;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
 import io.sluice.common.node.NodeProblems;
+import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.WallClock;
+import io.sluice.datanode.ingest.IngestThreads;
 import io.sluice.datanode.lineprotocol.LineWriter;
 import io.sluice.datanode.mqtt.BrokerOptions;
 import io.sluice.datanode.mqtt.MqttOptions;
 import io.sluice.datanode.mqtt.MqttService;
 import io.sluice.datanode.mqtt.payload.PayloadParser;
+import io.sluice.datanode.mqtt.rule.Rules;
 import io.sluice.datanode.session.Sessions;
 import java.io.IOException;
 import java.time.ZoneId;
@@ -28,6 +31,10 @@ final class MqttStartup {
   /** Connections beyond the limit of sessions, so that a refused client learns the reason. */
   private static final int SPARE_CONNECTIONS = 100;
 
+  static final ReloadedFile.Kind<Rules> RULES =
+      new ReloadedFile.Kind<>(
+          "mqtt-rules", Rules::parse, ProblemCode.MQTT_RULES, /* essential= */ true);
+
   private MqttStartup() {}
 
   static void start(
@@ -36,27 +43,27 @@ final class MqttStartup {
       Sessions sessions,
       LineWriter lines,
       NodeProblems problems,
-      Resources resources)
+      IngestThreads threads)
       throws IOException {
     Settings settings = node.settings;
     Optional<BrokerOptions> broker = broker(settings, cluster);
     if (!settings.get(MqttParameters.ENABLED) && broker.isEmpty()) {
       return;
     }
-    MqttRulesFile rules = new MqttRulesFile(settings, problems);
+    var rules = new ReloadedFile<>(RULES, settings, problems);
     node.reconfiguration.onReloadOfFiles(rules);
     var received = new ReceivedMqttRules(settings, cluster.catalog);
     MqttService service =
-        resources.add(
-            new MqttService(
-                MqttOptions.of(settings),
-                sessions,
-                parser(settings, lines),
-                () -> received.before(rules.get()),
-                node.metrics.registry(),
-                problems,
-                node.clock,
-                WallClock.SYSTEM));
+        new MqttService(
+            MqttOptions.of(settings),
+            threads,
+            sessions,
+            parser(settings, lines),
+            () -> received.before(rules.get()),
+            node.metrics.registry(),
+            problems,
+            node.clock,
+            WallClock.SYSTEM);
     if (settings.get(MqttParameters.ENABLED)) {
       int port =
           service.listen(

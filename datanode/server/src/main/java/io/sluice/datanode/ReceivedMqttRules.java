@@ -37,7 +37,7 @@ final class ReceivedMqttRules implements MqttRuleCheck {
     try {
       return confinement()
           .affectedSeries(
-              Rules.parse(rules), MqttRulesFile.read(MqttRulesFile.acceptedCopy(settings)).rules());
+              Rules.parse(rules), MqttStartup.RULES.read(MqttStartup.RULES.acceptedCopy(settings)));
     } catch (SettingsException | IOException e) {
       throw new StatusException(StatusCode.ILLEGAL_PARAMETER, e.getMessage(), e);
     }

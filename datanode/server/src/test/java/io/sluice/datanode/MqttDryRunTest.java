@@ -38,7 +38,7 @@ class MqttDryRunTest {
     List<MatchResult> examples = EXAMPLE.matcher(Files.readString(MANUAL)).results().toList();
     assertThat(examples).hasSize(6);
     for (MatchResult example : examples) {
-      Files.writeString(conf.resolve(MqttRulesFile.NAME), example.group(1));
+      Files.writeString(conf.resolve("mqtt-rules.conf"), example.group(1));
       out.setLength(0);
       for (MatchResult command : COMMAND.matcher(example.group(2)).results().toList()) {
         out.append(command.group()).append('\n');
@@ -51,7 +51,7 @@ class MqttDryRunTest {
   @Test
   void theRulesForDevicesFitIntoOneFile() throws Exception {
     Files.writeString(
-        conf.resolve(MqttRulesFile.NAME),
+        conf.resolve("mqtt-rules.conf"),
         EXAMPLE
             .matcher(Files.readString(MANUAL))
             .results()
@@ -67,7 +67,7 @@ class MqttDryRunTest {
     assertThat(run("a/b", "{")).isFalse();
 
     assertThat(out.toString())
-        .startsWith("There is no file " + conf.resolve(MqttRulesFile.NAME))
+        .startsWith("There is no file " + conf.resolve("mqtt-rules.conf"))
         .contains("DOUBLE  2.0  (replaces a value above)", "Rejected: the payload is neither");
   }
 }

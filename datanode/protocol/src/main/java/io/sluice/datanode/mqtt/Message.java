@@ -5,11 +5,12 @@ import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.mqtt.MqttMessageBuilders;
 import io.netty.handler.codec.mqtt.MqttPublishMessage;
 import io.netty.handler.codec.mqtt.MqttQoS;
+import io.sluice.datanode.ingest.WriteQueue;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
 /** A received PUBLISH packet that waits to be written. */
-final class Message {
+final class Message implements WriteQueue.Entry {
   /** The approximate heap size of a message without its topic and payload. */
   private static final int OVERHEAD_BYTES = 64;
 
@@ -56,7 +57,18 @@ final class Message {
     return new Message(empty, arrival, new PacketFramer.Frame(0, () -> {}), /* silence= */ true);
   }
 
-  int sizeBytes() {
+  @Override
+  public boolean blocksSource() {
+    return qos != MqttQoS.AT_MOST_ONCE;
+  }
+
+  @Override
+  public long delayMs() {
+    return arrival.delayMs();
+  }
+
+  @Override
+  public int sizeBytes() {
     return OVERHEAD_BYTES + topic.length() + payload.length;
   }
 

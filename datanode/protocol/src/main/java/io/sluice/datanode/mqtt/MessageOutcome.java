@@ -1,5 +1,6 @@
 package io.sluice.datanode.mqtt;
 
+import io.sluice.datanode.ingest.WriteQueue;
 import io.sluice.datanode.write.WriteOutcome;
 
 /**
@@ -9,7 +10,8 @@ import io.sluice.datanode.write.WriteOutcome;
  * @param repeatable whether a new delivery of the message would store no point twice
  * @param ignored whether it was skipped on purpose
  */
-record MessageOutcome(WriteOutcome write, String warning, boolean repeatable, boolean ignored) {
+record MessageOutcome(WriteOutcome write, String warning, boolean repeatable, boolean ignored)
+    implements WriteQueue.Result {
   static final MessageOutcome IGNORED = new MessageOutcome(WriteOutcome.DONE, null, true, true);
 
   /** Returns the outcome of a message that must be written again. */

@@ -1,54 +1,23 @@
 package io.sluice.datanode.mqtt;
 
 import io.micrometer.core.instrument.Counter;
-import io.netty.handler.codec.mqtt.MqttQoS;
-import io.netty.util.concurrent.EventExecutor;
 import io.sluice.common.status.StatusCode;
-import io.sluice.common.thread.WriteGroup;
+import io.sluice.datanode.ingest.WriteQueue;
 import io.sluice.datanode.write.WriteOutcome;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
-/**
- * Writes the messages of one connection in order. One batch is with a worker at a time, and the
- * messages that arrive meanwhile, or during the {@link SyncWindow}, form the next batch. After a
- * temporary failure, the queue retries from the first message that failed. Event loop only.
- */
-@SuppressWarnings("FutureReturnValueIgnored") // Timers that are never cancelled.
-final class MessageQueue implements SyncWindow.Writer {
-  /** The size of a batch, and of the waiting messages at which the connection is no longer read. */
-  private static final int BATCH_BYTES = 32 << 10;
-
-  private static final long RETRY_MS_FIRST = 100;
-  private static final long RETRY_MS_MAX = 2_000;
-
+/** The queue of one MQTT connection. It counts the messages, and reserves their timestamps. */
+final class MessageQueue extends WriteQueue<Message, MessageOutcome> {
   private final MqttContext context;
-  private final EventExecutor loop;
   private final MessageWriter writer;
   private final MqttMetrics.Messages counters;
   private final Owner owner;
-  private final Deque<Message> waiting = new ArrayDeque<>();
-  private final SyncWindow.Member window;
   private final WearWatch.Publisher publisher;
 
   /** The last of the waiting messages, from the first that has not reserved a timestamp. */
   private final Deque<Message> unreserved = new ArrayDeque<>();
-
-  private int waitingBytes;
-  private boolean busy;
-  private boolean abandoned;
-
-  /** Set by {@link #close}; runs once. */
-  private Runnable whenDrained;
-
-  /** Zero unless the first waiting message has failed. */
-  private long retryMs;
-
-  private long failingSinceMs;
 
   /** The connection that the messages came from. */
   interface Owner {
@@ -73,78 +42,33 @@ final class MessageQueue implements SyncWindow.Writer {
 
   MessageQueue(
       MqttContext context, MessageWriter writer, MqttMetrics.Messages counters, Owner owner) {
+    super(context.threads(), owner.publisher().address(), context.clock());
     this.context = context;
-    this.loop = context.threads().loop();
     this.writer = writer;
     this.counters = counters;
     this.owner = owner;
     this.publisher = owner.publisher();
-    this.window = context.window().join(this, publisher.address());
   }
 
-  void add(Message message) {
-    if (message.qos != MqttQoS.AT_MOST_ONCE) {
-      window.arrived();
-    }
-    waiting.add(message);
+  @Override
+  public void add(Message message) {
     unreserved.add(message);
-    waitingBytes += message.sizeBytes();
-    proceed();
+    super.add(message);
   }
 
-  boolean isFull() {
-    return waitingBytes >= BATCH_BYTES;
-  }
-
-  /** Writes the remaining messages, and then runs {@code action}. */
-  void close(Runnable action) {
-    whenDrained = action;
-    proceed();
-  }
-
-  private void proceed() {
-    if (busy) {
-      return;
-    }
-    while (abandoned && !waiting.isEmpty()) {
-      take().frame.release().run();
-      counters.abandoned().increment();
-    }
-    if (!waiting.isEmpty()) {
-      scheduleWrite();
-    } else if (whenDrained != null) {
-      Runnable action = whenDrained;
-      whenDrained = null;
-      window.leaveHost();
-      action.run();
-    }
-  }
-
-  long readPauseMs() {
-    return window.readPauseMs();
-  }
-
-  private void scheduleWrite() {
-    if (isFull() || retryMs > 0 || whenDrained != null) {
-      window.writeNow();
-    } else {
-      window.writeSoon();
-    }
+  @Override
+  protected void deferred() {
     // Otherwise a later message of another connection could get an earlier timestamp.
-    while (!busy
-        && !unreserved.isEmpty()
-        && unreserved.peek().arrival.reserve(unreserved.peek().topic)) {
+    while (!unreserved.isEmpty() && unreserved.peek().arrival.reserve(unreserved.peek().topic)) {
       unreserved.remove();
     }
   }
 
-  private Message take() {
-    Message message = waiting.remove();
+  @Override
+  protected void taken(Message message) {
     if (message.equals(unreserved.peek())) {
       unreserved.remove();
     }
-    waitingBytes -= message.sizeBytes();
-    return message;
   }
 
   @Override
@@ -153,58 +77,17 @@ final class MessageQueue implements SyncWindow.Writer {
   }
 
   @Override
-  public void write(Optional<WriteGroup> group) {
-    List<Message> batch = new ArrayList<>();
-    int bytes = 0;
-    do {
-      bytes += waiting.element().sizeBytes();
-      batch.add(take());
-    } while (!waiting.isEmpty() && bytes + waiting.element().sizeBytes() <= BATCH_BYTES);
-    busy = true;
-    MqttThreads threads = context.threads();
-    threads.call(
-        bytes > BATCH_BYTES ? threads.largeWrites() : threads.writes(),
-        () -> group.isEmpty() ? writer.write(batch) : group.get().run(() -> writer.write(batch)),
-        outcomes -> written(batch, outcomes));
+  protected List<MessageOutcome> store(List<Message> batch) {
+    return writer.write(batch);
   }
 
-  private void written(List<Message> batch, List<MessageOutcome> outcomes) {
-    long delayMs = 0;
-    for (Message message : batch) {
-      delayMs = Math.max(delayMs, message.arrival.delayMs());
+  @Override
+  protected void completed(Message message, MessageOutcome outcome, boolean last) {
+    message.frame.release().run();
+    if (!message.silence) {
+      counterOf(outcome).increment();
     }
-    if (delayMs == 0) {
-      complete(batch, outcomes);
-    } else {
-      loop.schedule(() -> complete(batch, outcomes), delayMs, TimeUnit.MILLISECONDS);
-    }
-  }
-
-  private void complete(List<Message> batch, List<MessageOutcome> outcomes) {
-    int done = 0;
-    while (done < batch.size() && MessageWriter.isFinal(outcomes.get(done).write())) {
-      Message message = batch.get(done);
-      MessageOutcome outcome = outcomes.get(done++);
-      message.frame.release().run();
-      if (message.qos != MqttQoS.AT_MOST_ONCE) {
-        window.acknowledged();
-      }
-      if (!message.silence) {
-        counterOf(outcome).increment();
-      }
-      owner.completed(message, outcome, done == batch.size() && waiting.isEmpty());
-      retryMs = 0;
-    }
-    // Later messages are written again too, so that the last value of a point still wins.
-    for (int i = batch.size() - 1; i >= done; i--) {
-      waiting.addFirst(batch.get(i));
-      waitingBytes += batch.get(i).sizeBytes();
-    }
-    if (done == batch.size()) {
-      resume();
-    } else {
-      retryOrAbandon(outcomes.get(done).write());
-    }
+    owner.completed(message, outcome, last);
   }
 
   private Counter counterOf(MessageOutcome outcome) {
@@ -214,26 +97,24 @@ final class MessageQueue implements SyncWindow.Writer {
     return outcome.write().done() ? counters.stored() : counters.rejected();
   }
 
-  private void retryOrAbandon(WriteOutcome failure) {
-    long nowMs = context.clock().nowMs();
-    if (retryMs == 0) {
-      failingSinceMs = nowMs;
-    }
-    if (failure.code() == StatusCode.NOT_LOGGED_IN || !owner.retries(nowMs - failingSinceMs)) {
-      abandoned = true;
+  @Override
+  protected boolean retries(WriteOutcome failure, long failingMs) {
+    if (failure.code() == StatusCode.NOT_LOGGED_IN || !owner.retries(failingMs)) {
       owner.abandoned(failure);
-      resume();
-      return;
+      return false;
     }
     counters.retries().increment();
-    retryMs = Math.min(RETRY_MS_MAX, Math.max(RETRY_MS_FIRST, 2 * retryMs));
-    loop.schedule(this::resume, retryMs, TimeUnit.MILLISECONDS);
-    owner.progressed();
+    return true;
   }
 
-  private void resume() {
-    busy = false;
-    proceed();
+  @Override
+  protected void discarded(Message message) {
+    message.frame.release().run();
+    counters.abandoned().increment();
+  }
+
+  @Override
+  protected void progressed() {
     owner.progressed();
   }
 }

@@ -7,12 +7,13 @@ import io.sluice.common.memory.HeapBudget;
 import io.sluice.common.net.LogText;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.datanode.ingest.Quality;
+import io.sluice.datanode.ingest.WriteQueue;
 import io.sluice.datanode.mqtt.payload.Payload;
 import io.sluice.datanode.mqtt.payload.PayloadParser;
 import io.sluice.datanode.mqtt.rule.Rule;
 import io.sluice.datanode.mqtt.sparkplug.SparkplugHost;
 import io.sluice.datanode.mqtt.sparkplug.SparkplugReader;
-import io.sluice.datanode.mqtt.sparkplug.SparkplugRows;
 import io.sluice.datanode.mqtt.sparkplug.core.SparkplugTopic;
 import io.sluice.datanode.session.SessionWriter;
 import io.sluice.datanode.session.TextRow;
@@ -59,11 +60,6 @@ final class MessageWriter {
     this.doubtful = context.metrics().doubtfulMessages();
   }
 
-  /** Returns whether a message is stored or can never be stored. */
-  static boolean isFinal(WriteOutcome outcome) {
-    return !outcome.worthRetrying() && outcome.code() != StatusCode.NOT_LOGGED_IN;
-  }
-
   /** Returns the outcomes in order. They end with the first message that must be written again. */
   List<MessageOutcome> write(List<Message> batch) {
     try (HeapBudget.Lease lease = context.sessions().decoding().lease()) {
@@ -78,10 +74,12 @@ final class MessageWriter {
       }
       for (int i = 0; i < parsed.size(); i++) {
         if (parsed.get(i).effect() != null && written.get(i).code() == StatusCode.METADATA_ERROR) {
-          written.set(i, worst(List.of(written.get(i), markRejectedValues(parsed.get(i).rows()))));
+          written.set(
+              i,
+              WriteQueue.worst(List.of(written.get(i), markRejectedValues(parsed.get(i).rows()))));
         }
       }
-      int done = (int) written.stream().takeWhile(MessageWriter::isFinal).count();
+      int done = (int) written.stream().takeWhile(WriteQueue::isFinal).count();
       if (edgeNodes != null) {
         edgeNodes.commit(
             (int) parsed.stream().limit(done).filter(one -> one.effect() != null).count());
@@ -113,9 +111,9 @@ final class MessageWriter {
     try {
       List<TypedRow> qualities = new ArrayList<>();
       for (TypedRow row : payload.typed()) {
-        qualities.add(SparkplugRows.badQualities(row, writer.unfitMeasurements(row)));
+        qualities.add(Quality.ofRejected(row, writer.unfitMeasurements(row)));
       }
-      return worst(writer.writeRowsConverting(qualities.size(), qualities::get));
+      return WriteQueue.worst(writer.writeRowsConverting(qualities.size(), qualities::get));
     } catch (StatusException e) {
       return WriteOutcome.refused(e);
     }
@@ -263,11 +261,11 @@ final class MessageWriter {
       List<WriteOutcome> rows = writeRows(payloads);
       int from = 0;
       for (Payload payload : payloads) {
-        outcomes.add(worst(rows.subList(from, from + payload.rowCount())));
+        outcomes.add(WriteQueue.worst(rows.subList(from, from + payload.rowCount())));
         from += payload.rowCount();
       }
     } catch (StatusException e) {
-      if (!isFinal(WriteOutcome.refused(e)) || payloads.size() == 1) {
+      if (!WriteQueue.isFinal(WriteOutcome.refused(e)) || payloads.size() == 1) {
         return Collections.nCopies(payloads.size(), WriteOutcome.refused(e));
       }
       // A forbidden row or too many rows fail the whole call, but must not fail every message.
@@ -290,19 +288,5 @@ final class MessageWriter {
       return target.writeTextRows(texts.size(), texts::get);
     }
     return typed.isEmpty() ? List.of() : target.writeRowsConverting(typed.size(), typed::get);
-  }
-
-  /** A row that is worth a retry outweighs one that was rejected. */
-  private static WriteOutcome worst(List<WriteOutcome> rows) {
-    WriteOutcome worst = WriteOutcome.DONE;
-    for (WriteOutcome row : rows) {
-      if (!isFinal(row)) {
-        return row;
-      }
-      if (worst.done()) {
-        worst = row;
-      }
-    }
-    return worst;
   }
 }

@@ -5,6 +5,7 @@ import io.netty.handler.ssl.SslContext;
 import io.sluice.common.node.NodeProblems;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
+import io.sluice.datanode.ingest.IngestThreads;
 import io.sluice.datanode.mqtt.payload.PayloadParser;
 import io.sluice.datanode.mqtt.rule.Rules;
 import io.sluice.datanode.mqtt.sparkplug.SparkplugHost;
@@ -19,14 +20,15 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Stores the messages of MQTT clients and of a broker. */
-public final class MqttService implements AutoCloseable {
+/** Stores the messages of MQTT clients and of a broker. It stops with its threads. */
+public final class MqttService {
   private final MqttContext context;
   private final NodeProblems problems;
 
   /** Creates the service, which receives nothing before {@link #listen} or {@link #subscribe}. */
   public MqttService(
       MqttOptions options,
+      IngestThreads threads,
       Sessions sessions,
       PayloadParser parser,
       Supplier<Rules> rules,
@@ -36,7 +38,7 @@ public final class MqttService implements AutoCloseable {
       WallClock wallClock) {
     MqttMetrics metrics = new MqttMetrics(registry);
     this.problems = problems;
-    var threads = new MqttThreads(options.handlers());
+
     var wear = new WearWatch(problems, metrics.forcedSyncs());
     var unused =
         threads
@@ -54,7 +56,6 @@ public final class MqttService implements AutoCloseable {
             rules,
             new RetainedMessages(),
             threads,
-            new SyncWindow(options.syncWindowMs(), options.handlers(), threads.loop(), clock),
             wear,
             new InFlightBytes(options.budgetBytes()),
             new ArrivalClock(wallClock, parser.precision()),
@@ -100,11 +101,5 @@ public final class MqttService implements AutoCloseable {
             context.clock(),
             context.options().budgetBytes());
     new BrokerSubscription(context, broker, tls, problems, sparkplug).start();
-  }
-
-  @Override
-  public void close() {
-    // Unless they are acknowledged, the waiting messages would be delivered and stored again.
-    context.threads().closeAfter(context.window()::close);
   }
 }

@@ -7,6 +7,7 @@ import io.sluice.common.node.NodeProblems;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.access.Credentials;
+import io.sluice.datanode.ingest.IngestThreads;
 import io.sluice.datanode.lineprotocol.LineWriter;
 import io.sluice.datanode.mqtt.payload.PayloadParser;
 import io.sluice.datanode.mqtt.rule.Rules;
@@ -42,6 +43,7 @@ abstract class MqttFixture {
   final List<AutoCloseable> opened = new ArrayList<>();
   final NodeProblems problems = new NodeProblems();
   int syncWindowMs;
+  IngestThreads threads;
   volatile Rules rules = Rules.NONE;
 
   private final class NameIsPassword implements Credentials {
@@ -62,16 +64,17 @@ abstract class MqttFixture {
   MqttService service(long timeoutMs) throws StatusException {
     LineWriter lines =
         new LineWriter(sessions.precision(), cluster.meters, nowMs::get, elapsedMs::get);
-    return opened(
-        new MqttService(
-            new MqttOptions(4, MESSAGE_BYTES_MAX, 2L * MESSAGE_BYTES_MAX, timeoutMs, syncWindowMs),
-            sessions,
-            new PayloadParser(PayloadParser.Format.AUTO, "root", false, ZoneOffset.UTC, lines),
-            () -> rules,
-            cluster.meters,
-            problems,
-            elapsedMs::get,
-            nowMs::get));
+    threads = opened(new IngestThreads(4, syncWindowMs, elapsedMs::get));
+    return new MqttService(
+        new MqttOptions(MESSAGE_BYTES_MAX, 2L * MESSAGE_BYTES_MAX, timeoutMs),
+        threads,
+        sessions,
+        new PayloadParser(PayloadParser.Format.AUTO, "root", false, ZoneOffset.UTC, lines),
+        () -> rules,
+        cluster.meters,
+        problems,
+        elapsedMs::get,
+        nowMs::get);
   }
 
   <T extends AutoCloseable> T opened(T resource) {

@@ -51,11 +51,10 @@ class MqttListenerTest extends MqttFixture {
   private static final ApplyResult NO_LEADER =
       new ApplyResult.Unavailable(StatusCode.DISPATCH_ERROR, "no leader");
 
-  private MqttService service;
   private int port;
 
   private void listen(long timeoutMs) throws Exception {
-    service = service(timeoutMs);
+    MqttService service = service(timeoutMs);
     port = service.listen("127.0.0.1", 0, 100, () -> PortSecurity.NONE);
   }
 
@@ -526,7 +525,7 @@ class MqttListenerTest extends MqttFixture {
   @Test
   void aStopAcknowledgesTheDeferredMessagesThatItStores() throws Exception {
     MqttPeer steady = clientWithDeferredMessage();
-    service.close();
+    threads.close();
     steady.expect(PUBACK, 2);
     assertThat(points("root.plant", "t")).hasSize(2);
   }

@@ -1,6 +1,7 @@
 package io.sluice.datanode.mqtt.sparkplug;
 
 import io.sluice.common.path.InvisibleCharacters;
+import io.sluice.datanode.ingest.Quality;
 import io.sluice.datanode.mqtt.payload.Limits;
 import io.sluice.datanode.mqtt.payload.MalformedPayloadException;
 import io.sluice.datanode.mqtt.sparkplug.core.Datatypes;
@@ -180,7 +181,7 @@ public final class SparkplugCodec {
     if (qualityIndex >= 0) {
       metric.quality = integers.get(qualityIndex);
       if (metric.quality == null) {
-        metric.quality = Metric.BAD;
+        metric.quality = Quality.BAD;
       }
     }
   }
@@ -214,7 +215,7 @@ public final class SparkplugCodec {
             metric.member,
             metric.datatype,
             metric.timeMs == Metric.NO_TIME ? timeMs : metric.timeMs,
-            Objects.requireNonNullElse(metric.quality, value == null ? Metric.BAD : Metric.GOOD),
+            Objects.requireNonNullElse(metric.quality, value == null ? Quality.BAD : Quality.GOOD),
             value,
             metric.flaw == null && !metric.isTransient && metric.template == null,
             metric.historical));

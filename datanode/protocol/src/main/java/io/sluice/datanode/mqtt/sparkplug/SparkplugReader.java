@@ -3,6 +3,7 @@ package io.sluice.datanode.mqtt.sparkplug;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeScale;
+import io.sluice.datanode.ingest.Quality;
 import io.sluice.datanode.mqtt.payload.Limits;
 import io.sluice.datanode.mqtt.payload.MalformedPayloadException;
 import io.sluice.datanode.mqtt.payload.Payload;
@@ -11,7 +12,6 @@ import io.sluice.datanode.mqtt.rule.Rule;
 import io.sluice.datanode.mqtt.rule.Rules;
 import io.sluice.datanode.mqtt.sparkplug.core.EdgeNode;
 import io.sluice.datanode.mqtt.sparkplug.core.Metric;
-import io.sluice.datanode.mqtt.sparkplug.core.Point;
 import io.sluice.datanode.mqtt.sparkplug.core.Reordering;
 import io.sluice.datanode.mqtt.sparkplug.core.SparkplugPayload;
 import io.sluice.datanode.mqtt.sparkplug.core.SparkplugTopic;
@@ -164,7 +164,7 @@ public final class SparkplugReader {
     }
     // An ignored message can release the values of others.
     boolean storesNothing =
-        ignored && result.points().stream().allMatch(point -> point.name().equals(Point.ONLINE));
+        ignored && result.points().stream().allMatch(point -> point.name().equals(Quality.ONLINE));
     Payload rows = storesNothing ? null : rows(id, rule, result, notices);
     return new Effect(id, result.node(), rows, result.notice(), result.unresolved());
   }

@@ -2,21 +2,19 @@ package io.sluice.datanode.mqtt.sparkplug;
 
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeScale;
+import io.sluice.datanode.ingest.Quality;
 import io.sluice.datanode.lineprotocol.LinePaths;
 import io.sluice.datanode.mqtt.payload.Limits;
 import io.sluice.datanode.mqtt.payload.MalformedPayloadException;
 import io.sluice.datanode.mqtt.payload.Payload;
-import io.sluice.datanode.mqtt.sparkplug.core.Metric;
 import io.sluice.datanode.mqtt.sparkplug.core.Point;
 import io.sluice.datanode.session.TypedRow;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.apache.tsfile.enums.TSDataType;
 
 /** Groups the points of an edge node into rows. */
@@ -47,29 +45,11 @@ public final class SparkplugRows {
         }
         rejected = null;
       } catch (MalformedPayloadException e) {
-        rejected = point.name() + Point.QUALITY;
+        rejected = point.name() + Quality.SUFFIX;
         cause = e.getMessage();
       }
     }
     return new Payload(rows.rows, List.of(), cause);
-  }
-
-  /** Returns a row that gives the rejected values of another one a bad quality. */
-  public static TypedRow badQualities(TypedRow row, Set<String> rejected) {
-    List<String> all = row.measurements();
-    // A quality follows its value directly.
-    List<String> names =
-        IntStream.range(1, all.size())
-            .filter(i -> rejected.contains(all.get(i - 1)) && all.get(i).contains(Point.QUALITY))
-            .mapToObj(all::get)
-            .toList();
-    return new TypedRow(
-        row.device(),
-        false,
-        row.time(),
-        names,
-        Collections.nCopies(names.size(), TSDataType.INT32),
-        Collections.nCopies(names.size(), Metric.BAD));
   }
 
   private void add(String nodePath, Point point) throws MalformedPayloadException {

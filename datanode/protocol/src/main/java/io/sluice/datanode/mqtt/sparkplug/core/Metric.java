@@ -25,8 +25,6 @@ public record Metric(
     boolean stored,
     boolean historical) {
   public static final long NO_TIME = Long.MIN_VALUE;
-  public static final int GOOD = 192;
-  public static final int BAD = 0;
 
   private static final int OVERHEAD_BYTES = 250;
 

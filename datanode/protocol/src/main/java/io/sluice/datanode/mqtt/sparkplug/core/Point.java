@@ -9,9 +9,4 @@ import org.apache.tsfile.enums.TSDataType;
  * @param name the path below the device, with slashes between its levels
  * @param value as a row holds it, except that a TIMESTAMP is in milliseconds
  */
-public record Point(String device, String name, long time, TSDataType type, Object value) {
-  /** Follows the name of a metric in the name of its quality. */
-  public static final String QUALITY = "@quality";
-
-  public static final String ONLINE = "@online";
-}
+public record Point(String device, String name, long time, TSDataType type, Object value) {}

@@ -1,5 +1,6 @@
 package io.sluice.datanode.mqtt.sparkplug.core;
 
+import io.sluice.datanode.ingest.Quality;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -50,11 +51,12 @@ final class Points {
       points.add(new Point(device, name, metric.time(), typed.type(), typed.value()));
     }
     points.add(
-        new Point(device, name + Point.QUALITY, metric.time(), TSDataType.INT32, metric.quality()));
+        new Point(
+            device, name + Quality.SUFFIX, metric.time(), TSDataType.INT32, metric.quality()));
   }
 
   void addOnline(String device, long time, boolean online) {
-    points.add(new Point(device, Point.ONLINE, time, TSDataType.BOOLEAN, online));
+    points.add(new Point(device, Quality.ONLINE, time, TSDataType.BOOLEAN, online));
   }
 
   void reject(String cause) {

@@ -1,5 +1,6 @@
 package io.sluice.datanode.mqtt.sparkplug.core;
 
+import io.sluice.datanode.ingest.Quality;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -173,7 +174,7 @@ public final class Reordering {
     List<Point> values = new ArrayList<>();
     Map<String, Point> states = new TreeMap<>();
     for (Point point : points) {
-      if (point.name().equals(Point.ONLINE)) {
+      if (point.name().equals(Quality.ONLINE)) {
         states.put(
             point.device(),
             new Point(

@@ -2,6 +2,7 @@ package io.sluice.datanode.mqtt.sparkplug.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.datanode.ingest.Quality;
 import io.sluice.datanode.mqtt.sparkplug.core.EdgeNode.Status;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -54,16 +55,16 @@ class TransitionTest {
   /** Defines the aliases 1, 2 and so on. */
   private static Metric[] aliases(String... names) {
     return IntStream.range(0, names.length)
-        .mapToObj(i -> new Metric(i + 1L, names[i], "", DOUBLE, 1, Metric.BAD, null, true, false))
+        .mapToObj(i -> new Metric(i + 1L, names[i], "", DOUBLE, 1, Quality.BAD, null, true, false))
         .toArray(Metric[]::new);
   }
 
   private static Metric value(long alias, double value) {
-    return new Metric(alias, null, "", 0, 1, Metric.GOOD, value, true, false);
+    return new Metric(alias, null, "", 0, 1, Quality.GOOD, value, true, false);
   }
 
   private static Metric bdSeq(long number) {
-    return new Metric(null, "bdSeq", "", 4, 1, Metric.GOOD, number, true, false);
+    return new Metric(null, "bdSeq", "", 4, 1, Quality.GOOD, number, true, false);
   }
 
   private void pass(long ms) {
@@ -91,7 +92,10 @@ class TransitionTest {
     receive("NBIRTH", 0, aliases("a"));
     receive("DBIRTH/d", 1, aliases("b"));
     receive(
-        "DDATA/d", 5, value(1, 1), new Metric(null, "c", "", 0, 1, Metric.GOOD, true, true, false));
+        "DDATA/d",
+        5,
+        value(1, 1),
+        new Metric(null, "c", "", 0, 1, Quality.GOOD, true, true, false));
 
     assertThat(stored).containsExactly("d/c=true");
     assertThat(status()).isEqualTo(Status.NEEDS_BIRTH);
@@ -111,11 +115,11 @@ class TransitionTest {
 
   @Test
   void afterAGapAnIntegerIsNotCutToItsFormerWidth() {
-    receive("NBIRTH", 0, new Metric(null, "count", "", 2, 1, Metric.BAD, null, true, false));
-    receive("NDATA", 5, new Metric(null, "count", "", 0, 1, Metric.GOOD, 40_000, true, false));
+    receive("NBIRTH", 0, new Metric(null, "count", "", 2, 1, Quality.BAD, null, true, false));
+    receive("NDATA", 5, new Metric(null, "count", "", 0, 1, Quality.GOOD, 40_000, true, false));
     assertThat(stored).isEmpty();
 
-    receive("NBIRTH", 0, new Metric(null, "count", "", 3, 1, Metric.BAD, null, true, false));
+    receive("NBIRTH", 0, new Metric(null, "count", "", 3, 1, Quality.BAD, null, true, false));
     assertThat(stored).containsExactly("@unresolved/count=40000");
   }
 

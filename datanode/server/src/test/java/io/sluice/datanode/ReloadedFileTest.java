@@ -18,7 +18,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class MqttRulesFileTest {
+class ReloadedFileTest {
   private static final String VALID = "[a/#]\nignore = true\n";
   private static final String INVALID = "[b/#]\nignore = maybe\n";
 
@@ -26,28 +26,28 @@ class MqttRulesFileTest {
   private final NodeProblems problems = new NodeProblems();
   private Reconfiguration reconfiguration;
 
-  private MqttRulesFile start() throws Exception {
+  private ReloadedFile<Rules> start() throws Exception {
     Settings settings = Settings.read(home, home, Map.of());
     Files.createDirectories(settings.folder(Parameters.DN_SYSTEM_DIR));
-    MqttRulesFile rules = new MqttRulesFile(settings, problems);
+    ReloadedFile<Rules> rules = new ReloadedFile<>(MqttStartup.RULES, settings, problems);
     reconfiguration = new Reconfiguration(() -> settings, settings);
     reconfiguration.onReloadOfFiles(rules);
     return rules;
   }
 
   private void write(String text) throws IOException {
-    Files.writeString(home.resolve(MqttRulesFile.NAME), text);
+    Files.writeString(home.resolve("mqtt-rules.conf"), text);
   }
 
   @Test
   void aMistakeKeepsThePreviousRulesEvenAfterARestart() throws Exception {
-    MqttRulesFile rules = start();
+    ReloadedFile<Rules> rules = start();
     write(VALID);
     reconfiguration.reload();
     write(INVALID);
 
     assertThatThrownBy(reconfiguration::reload)
-        .hasMessageContainingAll(MqttRulesFile.NAME, "line 2: ignore: 'maybe'");
+        .hasMessageContainingAll("mqtt-rules.conf", "line 2: ignore: 'maybe'");
     reconfiguration.set(new ConfigurationChange(Map.of(), Set.of()), true);
     assertThat(rules.get().match("a/x").ignored()).isTrue();
 
@@ -55,7 +55,7 @@ class MqttRulesFileTest {
     assertThat(rules.get().match("a/x").ignored()).isTrue();
     assertThat(problems.messages()).singleElement().asString().contains("MQTT_RULES", "line 2");
 
-    Files.delete(home.resolve(MqttRulesFile.NAME));
+    Files.delete(home.resolve("mqtt-rules.conf"));
     reconfiguration.reload();
     assertThat(rules.get()).isEqualTo(Rules.NONE);
     assertThat(problems.messages()).isEmpty();
@@ -71,7 +71,7 @@ class MqttRulesFileTest {
   @Test
   void readsAFileFromWindows() throws Exception {
     Files.writeString(
-        home.resolve(MqttRulesFile.NAME), VALID.replace("\n", "\r\n"), StandardCharsets.UTF_16);
+        home.resolve("mqtt-rules.conf"), VALID.replace("\n", "\r\n"), StandardCharsets.UTF_16);
 
     assertThat(start().get().match("a/x").ignored()).isTrue();
   }

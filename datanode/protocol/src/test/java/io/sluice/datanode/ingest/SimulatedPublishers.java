@@ -1,4 +1,4 @@
-package io.sluice.datanode.mqtt;
+package io.sluice.datanode.ingest;
 
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.sluice.common.thread.WriteGroup;

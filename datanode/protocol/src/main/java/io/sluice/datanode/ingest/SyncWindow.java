@@ -1,4 +1,4 @@
-package io.sluice.datanode.mqtt;
+package io.sluice.datanode.ingest;
 
 import io.netty.util.concurrent.EventExecutor;
 import io.sluice.common.collect.LastUsed;
@@ -12,10 +12,11 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets the MQTT connections of a node share their syncs. After a write, further messages wait until
- * the window has passed, or until one of their publishers cannot wait any longer. Event loop only.
+ * Lets the MQTT connections and the collectors of a node share their syncs. After a write, further
+ * messages wait until the window has passed, or until one of their publishers cannot wait any
+ * longer. Event loop only.
  */
-final class SyncWindow {
+public final class SyncWindow {
   /** Waking up for a message costs more than storing it, so frequent ones are read together. */
   private static final long READ_INTERVAL_MS = 10;
 
@@ -33,12 +34,12 @@ final class SyncWindow {
   private boolean closed;
 
   /** The writing side of a connection. */
-  interface Writer {
+  public interface Writer {
     /** Begins to write the waiting messages. */
     void write(Optional<WriteGroup> group);
 
     /** Reports that the publisher's pace has caused an additional sync. */
-    void forcedSync();
+    default void forcedSync() {}
   }
 
   /**

@@ -1,4 +1,4 @@
-package io.sluice.datanode.mqtt;
+package io.sluice.datanode.ingest;
 
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
@@ -18,12 +18,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The threads of the MQTT service. One event loop owns the state of all connections. Blocking work
- * runs in three lanes, so that neither logins nor large messages delay ordinary messages.
+ * The threads of the MQTT service and of all {@link WriteQueue}s. One event loop owns the state of
+ * the connections and queues. Blocking work runs in three lanes, so that neither logins nor large
+ * messages delay ordinary messages.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // The last stage logs a failure.
-final class MqttThreads {
-  private static final Logger LOG = LoggerFactory.getLogger(MqttThreads.class);
+public final class IngestThreads implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(IngestThreads.class);
   private static final int LOGIN_THREADS = 8;
 
   /** Also limits the heap that parsed messages occupy, which is many times their size. */
@@ -34,13 +35,16 @@ final class MqttThreads {
   private static final long STOP_WAIT_MS = 5_000;
 
   private final EventLoopGroup group =
-      new MultiThreadIoEventLoopGroup(1, DaemonThreads.named("mqtt-io"), NioIoHandler.newFactory());
-  private final Lane logins = pool("mqtt-login", LOGIN_THREADS);
-  private final Lane largeWrites = pool("mqtt-large-write", LARGE_WRITE_THREADS);
+      new MultiThreadIoEventLoopGroup(
+          1, DaemonThreads.named("ingest-io"), NioIoHandler.newFactory());
+  private final Lane logins = pool("ingest-login", LOGIN_THREADS);
+  private final Lane largeWrites = pool("ingest-large-write", LARGE_WRITE_THREADS);
   private final Lane writes;
+  private final SyncWindow window;
 
-  MqttThreads(int writeThreads) {
-    writes = pool("mqtt-write", writeThreads);
+  public IngestThreads(int writeThreads, long syncWindowMs, MonotonicClock clock) {
+    writes = pool("ingest-write", writeThreads);
+    window = new SyncWindow(syncWindowMs, writeThreads, loop(), clock);
   }
 
   /** The limit of connections bounds the queue, because each has at most one task. */
@@ -48,15 +52,19 @@ final class MqttThreads {
     return Lane.of(name, threads, Lane.UNLIMITED);
   }
 
-  EventLoop loop() {
+  SyncWindow window() {
+    return window;
+  }
+
+  public EventLoop loop() {
     return group.next();
   }
 
-  Executor logins() {
+  public Executor logins() {
     return logins;
   }
 
-  Executor writes() {
+  public Executor writes() {
     return writes;
   }
 
@@ -65,25 +73,24 @@ final class MqttThreads {
   }
 
   /** Runs {@code work} in a pool and passes its result to {@code next} on the event loop. */
-  <T> void call(Executor pool, Supplier<T> work, Consumer<T> next) {
+  public <T> void call(Executor pool, Supplier<T> work, Consumer<T> next) {
     CompletableFuture.supplyAsync(work, pool)
         .thenAcceptAsync(next, loop())
         .exceptionally(
             failure -> {
               if (!group.isShuttingDown()) {
-                LOG.error("An MQTT task failed", failure);
+                LOG.error("An ingestion task failed", failure);
               }
               return null;
             });
   }
 
-  /**
-   * Runs a last task on the event loop, waits briefly for the writes in progress, and closes all
-   * connections.
-   */
-  void closeAfter(Runnable last) {
+  /** Writes the waiting messages, waits briefly for them, and closes all connections. */
+  @Override
+  public void close() {
     if (!group.isShuttingDown()) {
-      loop().submit(last).awaitUninterruptibly(STOP_WAIT_MS);
+      // Unless they are acknowledged, the waiting messages would be delivered and stored again.
+      loop().submit(window::close).awaitUninterruptibly(STOP_WAIT_MS);
       awaitIdleWrites();
       // The event loop then sends the acknowledgements.
       loop().submit(() -> {}).awaitUninterruptibly(STOP_WAIT_MS);

@@ -1,4 +1,4 @@
-package io.sluice.datanode.mqtt;
+package io.sluice.datanode.ingest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

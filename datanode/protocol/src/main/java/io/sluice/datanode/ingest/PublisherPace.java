@@ -1,4 +1,4 @@
-package io.sluice.datanode.mqtt;
+package io.sluice.datanode.ingest;
 
 /**
  * Decides how long the messages of one publisher may wait for a shared sync (ADR 93).
