@@ -195,7 +195,7 @@ final class SimFeed {
     decoder.writeInbound(Unpooled.wrappedBuffer(bytes));
     for (Object frame = decoder.readInbound(); frame != null; frame = decoder.readInbound()) {
       if (frame instanceof Frame.RowsAccepted accepted) {
-        rows = new RowStream(accepted);
+        rows = new RowStream(accepted, Opening.VERSION);
       } else if (frame instanceof Frame.Checkpointed checkpointed && edge.current() == this) {
         region.release(region.completeTo(pipeNumber, checkpointed.position()));
       } else if (frame instanceof Frame.Welcome welcome) {

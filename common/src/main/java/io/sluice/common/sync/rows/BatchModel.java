@@ -7,7 +7,7 @@ import org.apache.tsfile.utils.Binary;
 
 /** The layout of a batch, and the state that the two ends of a connection keep equal. */
 final class BatchModel {
-  private final SeriesDictionary dictionary = new SeriesDictionary();
+  private final SeriesDictionary dictionary;
   private final Residuals columnCounts = new Residuals();
   private final Residuals pointCounts = new Residuals();
   private final short[] sharesTimes = RangeCoder.probabilities(2);
@@ -25,6 +25,10 @@ final class BatchModel {
 
   /** The weight that the current batch may still gain. It is charged before memory is allocated. */
   private long room;
+
+  BatchModel(RowFormat format) {
+    dictionary = new SeriesDictionary(format);
+  }
 
   /** Codes a batch, which is empty when reading. */
   List<SeriesPoints> code(RangeCoder coder, List<SeriesPoints> columns)

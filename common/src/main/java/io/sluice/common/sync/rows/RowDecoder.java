@@ -8,8 +8,12 @@ import java.util.List;
  * caller must validate names and values like those of any peer. Not thread-safe.
  */
 public final class RowDecoder {
-  private final BatchModel model = new BatchModel();
+  private final BatchModel model;
   private boolean failed;
+
+  public RowDecoder(RowFormat format) {
+    model = new BatchModel(format);
+  }
 
   /**
    * Decodes the next batch, whose weight is at most {@link RowBatch#WEIGHT_MAX}.

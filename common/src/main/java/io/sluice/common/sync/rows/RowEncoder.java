@@ -5,7 +5,11 @@ package io.sluice.common.sync.rows;
  * RowDecoder} exactly once and in order. Not thread-safe.
  */
 public final class RowEncoder {
-  private final BatchModel model = new BatchModel();
+  private final BatchModel model;
+
+  public RowEncoder(RowFormat format) {
+    model = new BatchModel(format);
+  }
 
   /**
    * Encodes the next batch into less than 1 MB.

@@ -16,7 +16,7 @@ public final class RowSizes {
 
   /** Returns the size on a new connection, which includes the names of the series. */
   public static long withNames(List<SeriesPoints> columns) {
-    var encoder = new RowEncoder();
+    var encoder = new RowEncoder(RowFormat.VERSION_6);
     return RowBatch.split(columns)
         .map(batches -> batches.stream().mapToLong(batch -> encoder.encode(batch).length).sum())
         .orElseGet(() -> upperBound(columns));

@@ -20,8 +20,7 @@ import org.apache.tsfile.file.metadata.enums.TSEncoding;
  * is cleared after many such definitions, so that series which are no longer written make room.
  */
 final class SeriesDictionary {
-  /** Allows about 20,000 series with paths of 25 characters, which take 6 MB. */
-  static final int WEIGHT_MAX = 4 << 20;
+  private static final int DISTANCE_MAX = 32;
 
   static final int UNLISTED_MAX = 1 << 18;
 
@@ -38,6 +37,7 @@ final class SeriesDictionary {
           TSDataType.BLOB,
           TSDataType.STRING);
 
+  private final RowFormat format;
   private final List<SeriesState> byId = new ArrayList<>();
 
   /** Filled only by the writer. */
@@ -45,6 +45,8 @@ final class SeriesDictionary {
 
   private final short[] isSuccessor = RangeCoder.probabilities(1);
   private final short[] isListed = RangeCoder.probabilities(1);
+  private final short[] isNear = RangeCoder.probabilities(1);
+  private final short[] distances = RangeCoder.probabilities(DISTANCE_MAX);
   private final short[] sameDevice = RangeCoder.probabilities(1);
   private final short[] aligned = RangeCoder.probabilities(1);
   private final short[] types = RangeCoder.probabilities(16);
@@ -55,6 +57,10 @@ final class SeriesDictionary {
   private SeriesState previous;
   private long weight;
   private int unlisted;
+
+  SeriesDictionary(RowFormat format) {
+    this.format = format;
+  }
 
   /** Codes a series, which is null when reading. */
   SeriesState code(RangeCoder coder, StoredSeries series) throws MalformedRowsException {
@@ -74,7 +80,15 @@ final class SeriesDictionary {
   }
 
   private SeriesState codeId(RangeCoder coder, SeriesState state) throws MalformedRowsException {
-    long id = coder.codePlain(state == null ? 0 : state.id, Residuals.length(byId.size()));
+    long id = state == null ? 0 : state.id;
+    // If some series have not changed, the next one is usually close.
+    int next = previous == null ? 0 : previous.id + 1;
+    if (format != RowFormat.VERSION_4
+        && coder.code(isNear, 0, id >= next && id < next + DISTANCE_MAX)) {
+      id = (long) next + coder.codeSymbol(distances, (int) (id - next));
+    } else {
+      id = coder.codePlain(id, Residuals.length(byId.size()));
+    }
     if (id >= byId.size()) {
       throw new MalformedRowsException("it refers to series " + id + ", which was not defined");
     }
@@ -82,7 +96,7 @@ final class SeriesDictionary {
   }
 
   private SeriesState add(RangeCoder coder, StoredSeries series) {
-    if (weight + RowBatch.weight(series) > WEIGHT_MAX) {
+    if (weight + RowBatch.weight(series) > format.dictionaryWeightMax) {
       if (++unlisted < UNLISTED_MAX) {
         return new SeriesState(series, SeriesState.UNLISTED);
       }

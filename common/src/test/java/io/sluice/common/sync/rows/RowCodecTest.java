@@ -8,12 +8,15 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.file.metadata.enums.CompressionType;
 import org.apache.tsfile.file.metadata.enums.TSEncoding;
 import org.apache.tsfile.utils.Binary;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RowCodecTest {
   private static final long START_MS = 1_800_000_000_000L;
@@ -38,8 +41,8 @@ class RowCodecTest {
     0x7FC0_0123L
   };
 
-  private final RowEncoder encoder = new RowEncoder();
-  private final RowDecoder decoder = new RowDecoder();
+  private RowEncoder encoder = new RowEncoder(RowFormat.VERSION_6);
+  private RowDecoder decoder = new RowDecoder(RowFormat.VERSION_6);
 
   @Test
   void allTypesSurviveBitForBit() throws Exception {
@@ -86,6 +89,7 @@ class RowCodecTest {
 
   @Test
   void seriesBeyondTheDictionaryCostTheirDefinitionAndEventuallyReplaceOldOnes() throws Exception {
+    use(RowFormat.VERSION_4);
     assertThat(cycleBytesPerPoint(0, 3_000)).isLessThan(10);
     assertThat(cycleBytesPerPoint(0, 3_000)).isLessThan(3);
     assertThat(cycleBytesPerPoint(5_000, 100)).isGreaterThan(1);
@@ -119,8 +123,8 @@ class RowCodecTest {
     var random = new Random(SEED);
     int rejected = 0;
     for (int round = 0; round < 3_000; round++) {
-      var sender = new RowEncoder();
-      var receiver = new RowDecoder();
+      var sender = new RowEncoder(RowFormat.VERSION_6);
+      var receiver = new RowDecoder(RowFormat.VERSION_6);
       for (int i = random.nextInt(3); i > 0; i--) {
         receiver.decode(sender.encode(new RowBatch(randomBatch(random))));
       }
@@ -138,14 +142,51 @@ class RowCodecTest {
   }
 
   /** Both ends share the model, so a round trip cannot notice that the format has changed. */
-  @Test
-  void theFormatIsStable() {
+  @ParameterizedTest
+  @CsvSource({"4, 3914414003", "5, 3914414003", "6, 2032778971"})
+  void theFormatIsStable(int protocol, long expected) {
+    use(RowFormat.ofProtocol(protocol));
     var random = new Random(7);
     var checksum = new CRC32C();
     for (int i = 0; i < 100; i++) {
       checksum.update(encoder.encode(new RowBatch(randomBatch(random))));
     }
-    assertThat(checksum.getValue()).isEqualTo(3_914_414_003L);
+    assertThat(checksum.getValue()).isEqualTo(expected);
+  }
+
+  @Test
+  void version6ListsMoreSeries() throws Exception {
+    cycleBytesPerPoint(0, 3_500);
+    assertThat(cycleBytesPerPoint(0, 3_500)).isLessThan(0.2);
+  }
+
+  @Test
+  void version6SkipsUnchangedSeriesCheaply() throws Exception {
+    assertThat(sparseBytes(RowFormat.VERSION_6)).isLessThan(sparseBytes(RowFormat.VERSION_4) / 2);
+  }
+
+  private long sparseBytes(RowFormat format) throws MalformedRowsException {
+    use(format);
+    cycleBytesPerPoint(0, 100);
+    var random = new Random(SEED);
+    long bytes = 0;
+    long[] one = {1_000};
+    for (int i = 0; i < 20; i++) {
+      bytes +=
+          send(
+              IntStream.range(0, 1_000)
+                  .filter(id -> random.nextBoolean())
+                  .mapToObj(
+                      id ->
+                          new SeriesPoints(series(id / 10, id % 10, TSDataType.INT64), one, one, 1))
+                  .toList());
+    }
+    return bytes;
+  }
+
+  private void use(RowFormat format) {
+    encoder = new RowEncoder(format);
+    decoder = new RowDecoder(format);
   }
 
   private int send(List<SeriesPoints> columns) throws MalformedRowsException {

@@ -4,6 +4,7 @@ import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Refusal;
 import io.sluice.common.sync.frame.RowContent;
 import io.sluice.common.sync.rows.RowDecoder;
+import io.sluice.common.sync.rows.RowFormat;
 import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.sync.receiver.core.SessionEffect;
 import io.sluice.sync.receiver.core.SessionEvent;
@@ -29,7 +30,7 @@ final class IncomingRows {
   private final RowMemory memory;
   private final ChangesetParts parts;
   private final Consumer<SessionEvent> session;
-  private final RowDecoder decoder = new RowDecoder();
+  private final RowDecoder decoder;
   private final Queue<Encoded> waiting = new ArrayDeque<>();
   private ByteArrayOutputStream arriving = new ByteArrayOutputStream();
   private int encodedBytes;
@@ -60,7 +61,9 @@ final class IncomingRows {
 
   private record Decoded(Frame.RowRange range, List<SeriesPoints> columns) {}
 
-  IncomingRows(RowMemory memory, ChangesetParts parts, Consumer<SessionEvent> session) {
+  IncomingRows(
+      RowMemory memory, ChangesetParts parts, Consumer<SessionEvent> session, int protocolVersion) {
+    this.decoder = new RowDecoder(RowFormat.ofProtocol(protocolVersion));
     this.memory = memory;
     this.parts = parts;
     this.session = session;

@@ -255,7 +255,7 @@ public final class ReceiverSession {
   /** Accepts rows if both ends support them. */
   private void acceptRows() {
     if (rowsOffered && host.cluster().acceptsRows()) {
-      rows = new IncomingRows(host.rowMemory(), feeding.parts(), this::happened);
+      rows = new IncomingRows(host.rowMemory(), feeding.parts(), this::happened, version());
       replies.send(new Frame.RowsAccepted(feeding.positions().ahead()));
     }
   }

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.sluice.common.sync.StoredSeries;
 import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.frame.Refusal;
 import io.sluice.common.sync.frame.RowContent;
 import io.sluice.common.sync.rows.RowBatch;
 import io.sluice.common.sync.rows.RowDecoder;
 import io.sluice.common.sync.rows.RowEncoder;
+import io.sluice.common.sync.rows.RowFormat;
 import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.sync.receiver.core.SessionEffect;
 import io.sluice.sync.receiver.core.SessionEvent;
@@ -47,7 +49,7 @@ class IncomingRowsTest {
   void endlessChangesetEndsItsSessionAndFreesItsMemory() {
     var memory = new RowMemory();
     int permits = memory.encodedBytes().availablePermits();
-    var rows = new IncomingRows(memory, null, events::add);
+    var rows = new IncomingRows(memory, null, events::add, Opening.VERSION);
     assertThat(refusalsAfter(RowContent.UNAPPLIED_BYTES_MAX / PART_BYTES + 1, rows))
         .containsExactly(Refusal.PROTOCOL);
     rows.close();
@@ -57,15 +59,17 @@ class IncomingRowsTest {
   @Test
   void allSessionsShareOneLimit() {
     var memory = new RowMemory(new Semaphore(3 * PART_BYTES), new Semaphore(0));
-    assertThat(refusalsAfter(2, new IncomingRows(memory, null, events::add))).isEmpty();
-    assertThat(refusalsAfter(2, new IncomingRows(memory, null, events::add)))
+    assertThat(refusalsAfter(2, new IncomingRows(memory, null, events::add, Opening.VERSION)))
+        .isEmpty();
+    assertThat(refusalsAfter(2, new IncomingRows(memory, null, events::add, Opening.VERSION)))
         .containsExactly(Refusal.UNAVAILABLE);
   }
 
   @Test
   void rowsThatWaitForMemoryEndWithTheirSession() {
     var rows =
-        new IncomingRows(new RowMemory(new Semaphore(0), new Semaphore(0)), null, events::add);
+        new IncomingRows(
+            new RowMemory(new Semaphore(0), new Semaphore(0)), null, events::add, Opening.VERSION);
     rows.split(new SessionEffect.SplitRows(7, 1, Set.of()));
     assertThat(events).isEmpty();
     rows.close();
@@ -76,7 +80,7 @@ class IncomingRowsTest {
   void rowsAreDecodedAheadOnlyWhileMemoryIsPlentiful() throws IOException {
     var memory = new RowMemory();
     int permits = memory.decodedWeight().availablePermits();
-    var rows = new IncomingRows(memory, null, events::add);
+    var rows = new IncomingRows(memory, null, events::add, Opening.VERSION);
     Frame.RowRange range = encode();
     rows.receive(range);
     assertThat(memory.decodedWeight().availablePermits()).isEqualTo(permits - range.weight());
@@ -84,7 +88,7 @@ class IncomingRowsTest {
     assertThat(memory.decodedWeight().availablePermits()).isEqualTo(permits);
 
     memory.decodedWeight().acquireUninterruptibly(permits / 2);
-    new IncomingRows(memory, null, events::add).receive(encode());
+    new IncomingRows(memory, null, events::add, Opening.VERSION).receive(encode());
     assertThat(memory.decodedWeight().availablePermits()).isEqualTo(permits / 2);
   }
 
@@ -92,7 +96,7 @@ class IncomingRowsTest {
   void malformedRowsDoNotEndTheSessionBeforeTheirTurn() {
     var memory = new RowMemory();
     int permits = memory.decodedWeight().availablePermits();
-    var rows = new IncomingRows(memory, null, events::add);
+    var rows = new IncomingRows(memory, null, events::add, Opening.VERSION);
     rows.receive(new Frame.RowRange(0, 1, 1, 100, ByteBuffer.wrap(new byte[] {9, 9})));
     assertThat(events).singleElement().isInstanceOf(SessionEvent.Received.class);
     assertThat(memory.decodedWeight().availablePermits()).isEqualTo(permits);
@@ -100,7 +104,8 @@ class IncomingRowsTest {
 
   private static Frame.RowRange encode() throws IOException {
     List<RowBatch> batches = RowContent.batches(COLUMNS).orElseThrow();
-    return (Frame.RowRange) RowContent.encode(new RowEncoder(), 0, 1, 1, batches).get(0);
+    return (Frame.RowRange)
+        RowContent.encode(new RowEncoder(RowFormat.VERSION_6), 0, 1, 1, batches).get(0);
   }
 
   @Test
@@ -108,13 +113,19 @@ class IncomingRowsTest {
     Frame.RowRange range = encode();
     byte[] content = new byte[range.content().remaining()];
     range.content().get(content);
-    assertThat(RowContent.decode(new RowDecoder(), content, range.weight())).isEqualTo(COLUMNS);
-    assertThatIOException()
-        .isThrownBy(() -> RowContent.decode(new RowDecoder(), content, range.weight() - 1));
+    assertThat(RowContent.decode(new RowDecoder(RowFormat.VERSION_6), content, range.weight()))
+        .isEqualTo(COLUMNS);
     assertThatIOException()
         .isThrownBy(
             () ->
                 RowContent.decode(
-                    new RowDecoder(), Arrays.copyOf(content, content.length - 1), range.weight()));
+                    new RowDecoder(RowFormat.VERSION_6), content, range.weight() - 1));
+    assertThatIOException()
+        .isThrownBy(
+            () ->
+                RowContent.decode(
+                    new RowDecoder(RowFormat.VERSION_6),
+                    Arrays.copyOf(content, content.length - 1),
+                    range.weight()));
   }
 }

@@ -492,7 +492,7 @@ public final class RegionFeed implements Feed {
 
   private void noteRows(Frame.FromReceiver frame) {
     if (frame instanceof Frame.RowsAccepted accepted && rows.isEmpty()) {
-      rows = Optional.of(new RowStream(accepted));
+      rows = Optional.of(new RowStream(accepted, connection.version()));
     } else if (frame instanceof Frame.Checkpointed checkpointed) {
       UUID receivedBy = receiver;
       onOpener(() -> region.checkpointed(pipe.number(), receivedBy, checkpointed.position()));

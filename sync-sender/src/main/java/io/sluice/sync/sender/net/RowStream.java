@@ -6,6 +6,7 @@ import io.sluice.common.sync.frame.FrameEncoder;
 import io.sluice.common.sync.frame.RowContent;
 import io.sluice.common.sync.rows.RowBatch;
 import io.sluice.common.sync.rows.RowEncoder;
+import io.sluice.common.sync.rows.RowFormat;
 import io.sluice.common.sync.rows.RowSizes;
 import io.sluice.sync.sender.core.FeedEffect;
 import io.sluice.sync.sender.core.FeedEvent;
@@ -43,11 +44,12 @@ public final class RowStream {
 
   private static final long FILE_BYTES_MIN = 24 << 10;
 
-  private final RowEncoder encoder = new RowEncoder();
+  private final RowEncoder encoder;
   private final List<Long> positions;
 
   /** Begins the stream that the receiver has accepted. */
-  public RowStream(Frame.RowsAccepted accepted) {
+  public RowStream(Frame.RowsAccepted accepted, int protocolVersion) {
+    this.encoder = new RowEncoder(RowFormat.ofProtocol(protocolVersion));
     this.positions = accepted.positions();
   }
 

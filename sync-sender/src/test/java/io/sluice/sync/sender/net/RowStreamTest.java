@@ -6,6 +6,7 @@ import io.sluice.common.sync.Linger;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.StoredSeries;
 import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.rows.RowBatch;
 import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.sync.sender.port.ReadyRange;
@@ -41,7 +42,7 @@ class RowStreamTest {
     var batch = new RowBatch(List.of(new SeriesPoints(SERIES, numbers, numbers, points)));
     var rows = Optional.of(new ReadyRows(List.of(batch), more));
     var range = new ReadyRange(7, 7 + indexes, 0, Route.HERE, Optional.empty(), rows);
-    var stream = new RowStream(new Frame.RowsAccepted(List.of()));
+    var stream = new RowStream(new Frame.RowsAccepted(List.of()), Opening.VERSION);
 
     assertThat(stream.encode(1, range, 1, new Linger(sinkMs)).lingerMs())
         .as(name)

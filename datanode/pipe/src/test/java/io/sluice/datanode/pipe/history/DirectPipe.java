@@ -127,7 +127,7 @@ final class DirectPipe {
           notes.received(known);
         } else if (answer instanceof Frame.RowsAccepted bounds) {
           accepted = bounds;
-          rows = new RowStream(bounds);
+          rows = new RowStream(bounds, Opening.VERSION);
         } else {
           position = ((Frame.Welcome) answer).start();
         }
