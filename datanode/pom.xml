@@ -14,6 +14,7 @@
     <module>pipe</module>
     <module>engine</module>
     <module>protocol</module>
+    <module>opcua</module>
     <module>server</module>
   </modules>
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # What a container of the image runs: ROLE [ARGUMENT]..., ROLE being standalone, confignode, datanode, cli (arguments are
-# those of ./sluice cli), reset-password, backup, check-backup, restore, new-identity, join, authority, mqtt-dry-run, or health, which
+# those of ./sluice cli), reset-password, backup, check-backup, restore, new-identity, join, authority, mqtt-dry-run, opcua, or health, which
 # the engine calls. Any other first word is run as a command.
 #
 # Values come from SLUICE_<key> in the environment, else from a folder mounted at /conf, else from the image's. A value that
@@ -162,7 +162,7 @@ case "$role" in
     ;;
   cli) exec /opt/sluice/sluice cli "$@" ;;
   reset-password) exec /opt/sluice/sluice reset-password --home "$home" --conf "$conf" ;;
-  backup | new-identity | mqtt-dry-run) exec /opt/sluice/sluice "$role" --home "$home" --conf "$conf" "$@" ;;
+  backup | new-identity | mqtt-dry-run | opcua) exec /opt/sluice/sluice "$role" --home "$home" --conf "$conf" "$@" ;;
   # These need the running node, as in: docker exec CONTAINER entrypoint.sh join ...
   join | authority)
     [ -e "$home/run/standalone.pid" ] || [ -e "$home/run/datanode.pid" ] ||

@@ -12,6 +12,7 @@
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-maintenance</artifactId></dependency>
     <!-- Only for the order of the build: their libraries are laid out apart. -->
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-backup-s3</artifactId><version>${project.version}</version><scope>provided</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>io.sluice</groupId><artifactId>sluice-datanode-opcua</artifactId><version>${project.version}</version><scope>provided</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-cluster-tools</artifactId><scope>provided</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
   </dependencies>
   <build>
@@ -81,6 +82,8 @@
                 <resource><directory>${project.basedir}/../cluster-tools/target/lib</directory><targetPath>lib/cli</targetPath></resource>
                 <resource><directory>${project.basedir}/../backup-s3/target/lib</directory><targetPath>lib/cloud</targetPath></resource>
                 <resource><directory>${project.basedir}/../backup-s3/target/licenses</directory><targetPath>licenses</targetPath></resource>
+                <resource><directory>${project.basedir}/../datanode/opcua/target/lib</directory><targetPath>lib/opcua</targetPath></resource>
+                <resource><directory>${project.basedir}/../datanode/opcua/target/licenses</directory><targetPath>licenses</targetPath></resource>
                 <resource><directory>${project.basedir}/../conf</directory><targetPath>conf</targetPath></resource>
                 <resource><directory>${project.basedir}/../cluster-tools/target/licenses</directory><targetPath>licenses</targetPath></resource>
                 <resource><directory>${project.basedir}/..</directory><includes><include>sluice</include><include>LICENSE</include><include>NOTICE</include><include>README.md</include><include>CHANGELOG.md</include><include>CONTRIBUTING.md</include></includes></resource>
@@ -106,16 +109,21 @@
                 <loadproperties srcFile="${project.basedir}/../datanode/engine/target/classes/io/sluice/datanode/version.properties" prefix="about."/>
                 <echo file="${project.build.directory}/dist/VERSION" message="${about.version} (${about.build})${line.separator}"/>
                 <tar destfile="${archive}" compression="gzip" longfile="posix">
-                  <tarfileset dir="${project.build.directory}/dist" prefix="${release}" excludes="sluice,lib/.built,lib/*.jsa,lib/cloud/**"/>
+                  <tarfileset dir="${project.build.directory}/dist" prefix="${release}" excludes="sluice,lib/.built,lib/*.jsa,lib/cloud/**,lib/opcua/**"/>
                   <tarfileset dir="${project.build.directory}/dist" prefix="${release}" includes="sluice" filemode="755"/>
                 </tar>
                 <checksum file="${archive}" algorithm="SHA-256" fileext=".sha256" pattern="{0}  {1}" forceoverwrite="true"/>
-                <!-- It has its own directory, so that a pattern such as sluice-*.tar.gz still matches one file. -->
+                <!-- Each addition has its own directory, so that a pattern such as sluice-*.tar.gz still matches one file. -->
                 <property name="addition" value="${project.build.directory}/cloud/sluice-cloud-${project.version}.tar.gz"/>
                 <tar destfile="${addition}" compression="gzip" longfile="posix">
                   <tarfileset dir="${project.build.directory}/dist" prefix="${release}" includes="lib/cloud/**"/>
                 </tar>
                 <checksum file="${addition}" algorithm="SHA-256" fileext=".sha256" pattern="{0}  {1}" forceoverwrite="true"/>
+                <property name="opcua" value="${project.build.directory}/opcua/sluice-opcua-${project.version}.tar.gz"/>
+                <tar destfile="${opcua}" compression="gzip" longfile="posix">
+                  <tarfileset dir="${project.build.directory}/dist" prefix="${release}" includes="lib/opcua/**"/>
+                </tar>
+                <checksum file="${opcua}" algorithm="SHA-256" fileext=".sha256" pattern="{0}  {1}" forceoverwrite="true"/>
                 <copy file="${project.basedir}/debian/sluice@.service" tofile="${project.build.directory}/sluice.service" overwrite="true">
                   <filterchain><replacestring from="%i" to="standalone"/></filterchain>
                 </copy>
@@ -159,7 +167,7 @@
                 <data>
                   <type>directory</type><src>${project.build.directory}/dist</src>
                   <includes>VERSION,lib/**/*.jar,conf/*.properties,conf/logback.xml</includes>
-                  <excludes>lib/cloud/**</excludes>
+                  <excludes>lib/cloud/**,lib/opcua/**</excludes>
                   <mapper><type>perm</type><prefix>/usr/lib/sluice</prefix></mapper>
                 </data>
                 <data>
@@ -202,6 +210,25 @@
                 <data>
                   <type>directory</type><src>${project.build.directory}/dist</src>
                   <includes>lib/cloud/*.jar</includes>
+                  <mapper><type>perm</type><prefix>/usr/lib/sluice</prefix></mapper>
+                </data>
+              </dataSet>
+            </configuration>
+          </execution>
+          <execution>
+            <id>debian-opcua-package</id>
+            <phase>package</phase>
+            <goals><goal>jdeb</goal></goals>
+            <configuration>
+              <skipPOMs>false</skipPOMs>
+              <attach>false</attach>
+              <compression>none</compression>
+              <deb>${project.build.directory}/opcua/sluice-opcua_${project.version}_all.deb</deb>
+              <controlDir>${project.basedir}/debian/opcua-control</controlDir>
+              <dataSet>
+                <data>
+                  <type>directory</type><src>${project.build.directory}/dist</src>
+                  <includes>lib/opcua/*.jar</includes>
                   <mapper><type>perm</type><prefix>/usr/lib/sluice</prefix></mapper>
                 </data>
               </dataSet>

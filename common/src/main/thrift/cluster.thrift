@@ -1645,6 +1645,25 @@ struct BackgroundTasksResp {
   1: required Status status
   2: optional list<BackgroundTask> tasks
 }
+
+/** A row of SHOW COLLECTORS. Since 0.5.0. */
+struct CollectorInfo {
+  1: required string name
+  2: required i32 nodeId
+  3: required string state
+  4: required string url
+  5: required string path
+  6: required i32 variables
+  7: required i32 rejected
+  8: required i64 storedValues
+  9: required i64 replacedValues
+  10: required string cause
+  11: optional i64 confirmedAtMs
+  12: optional i64 clockOffsetMs
+  13: optional i64 bufferSeconds
+  14: optional i64 gapStartMs
+  15: optional i64 gapEndMs
+}
 struct TaskColumn {
   1: required string name
   /** As TsFiles number types. */
@@ -1837,6 +1856,9 @@ service DataNodeService {
   WrittenTimesResp writtenTimes(1: WrittenTimesReq req)
   /** Answered by the region's leader. Since 0.5.0. */
   RemovalHistoryResp removalHistory(1: RemovalHistoryReq req)
+
+  /** Since 0.5.0. */
+  list<CollectorInfo> collectors()
 
   BackgroundTasksResp backgroundTasks()
   /** What a task found, a block of rows at a time. */

@@ -6,6 +6,7 @@ import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -23,7 +24,11 @@ public enum ExternalProgram {
   PROMETHEUS_ALERTMANAGER("prometheus-alertmanager"),
   TINYPROXY("tinyproxy-bin"),
   /** Debian does not have it, but conda-forge does. */
-  WEED("seaweedfs");
+  WEED("seaweedfs"),
+
+  // .ci/opcua-servers/install provides these two.
+  NODE_OPCUA("node-opcua"),
+  ASYNCUA("asyncua");
 
   private final String debianPackage;
 
@@ -41,6 +46,12 @@ public enum ExternalProgram {
     assumeTrue(missing.isEmpty(), reason);
   }
 
+  /** Returns the programs that apt-get can install. docs/testing.md covers the others. */
+  static ExternalProgram[] inDebian() {
+    return EnumSet.complementOf(EnumSet.of(WEED, NODE_OPCUA, ASYNCUA))
+        .toArray(ExternalProgram[]::new);
+  }
+
   static List<String> missingPackages(ExternalProgram... programs) {
     return Arrays.stream(programs)
         .filter(program -> program.find().isEmpty())
@@ -54,6 +65,16 @@ public enum ExternalProgram {
   }
 
   private Optional<Path> find() {
+    if (this == NODE_OPCUA || this == ASYNCUA) {
+      String cache =
+          System.getenv().getOrDefault("XDG_CACHE_HOME", System.getenv("HOME") + "/.cache");
+      return Optional.of(
+              Path.of(
+                  cache,
+                  "sluice/opcua-servers",
+                  this == ASYNCUA ? "asyncua/bin/python" : "node_modules/node-opcua"))
+          .filter(Files::exists);
+    }
     return Arrays.stream((System.getenv("PATH") + ":/usr/sbin").split(File.pathSeparator, -1))
         .map(
             directory ->

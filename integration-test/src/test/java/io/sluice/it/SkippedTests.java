@@ -24,7 +24,7 @@ public final class SkippedTests {
 
   /** Takes the root of the checkout and the time at which the build began. */
   public static void main(String[] arguments) throws Exception {
-    List<String> missing = ExternalProgram.missingPackages(ExternalProgram.values());
+    List<String> missing = ExternalProgram.missingPackages(ExternalProgram.inDebian());
     summarize(Path.of(arguments[0]), Instant.parse(arguments[1]), missing)
         .forEach(System.out::println);
   }

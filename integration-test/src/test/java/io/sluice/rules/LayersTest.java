@@ -229,7 +229,8 @@ class LayersTest {
 
   @Test
   void protocolsReachDataThroughTheSessionApiOnly() {
-    for (String protocol : new String[] {"rpc", "mqtt", "http", "lineprotocol"}) {
+    for (String protocol :
+        new String[] {"rpc", "mqtt", "ingest", "collector", "http", "lineprotocol"}) {
       never(
           "io.sluice.datanode." + protocol + "..",
           "io.sluice.datanode.rights..",

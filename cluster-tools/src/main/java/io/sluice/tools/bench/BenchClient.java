@@ -90,10 +90,15 @@ record BenchClient(Session session) implements AutoCloseable {
 
   /** Waits until the database has exactly so many points. */
   void awaitCount(String database, long points) throws Exception {
+    awaitSum("select count(*) from " + database + ".**", points);
+  }
+
+  /** Waits until the counts of a query add up to a number. */
+  void awaitSum(String query, long points) throws Exception {
     long startNs = System.nanoTime();
-    for (long count = count(database); count != points; count = count(database)) {
+    for (long count = sum(query); count != points; count = sum(query)) {
       if (count > points || Figures.secondsSince(startNs) > ARRIVAL_SECONDS_MAX) {
-        throw new WrongResultException(database + " holds " + count + " of " + points + " points");
+        throw new WrongResultException(query + " finds " + count + " of " + points + " points");
       }
       TimeUnit.MILLISECONDS.sleep(POLL_MS);
     }

@@ -124,7 +124,10 @@ final class BillBench implements Callable<Integer> {
         System.err.println("kept: " + folder.path());
       }
       site.start(load, ttlSeconds, sink);
-      try (var sensors = new Sensors(load, site.input(), inFlight)) {
+      try (Readings sensors =
+          load.usesOpcUa()
+              ? new PlcReadings(load, site)
+              : new Sensors(load, site.input(), inFlight)) {
         sensors.run(warmUpSeconds);
         Map<String, Double> before = totals(site, sensors, link, disk);
         long startNs = System.nanoTime();
@@ -144,7 +147,7 @@ final class BillBench implements Callable<Integer> {
 
   /** Returns totals since the start, under the names of the rates that they lead to. */
   private static Map<String, Double> totals(
-      JoinedSite site, Sensors sensors, MeteredLink link, MeteredDisk disk) throws Exception {
+      JoinedSite site, Readings sensors, MeteredLink link, MeteredDisk disk) throws Exception {
     double gbPerMonth = 30 * 86_400 / 1e9;
     double tbPerYear = 365 * 86_400 / 1e12;
     Map<String, Double> totals = new LinkedHashMap<>();

@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.iotdb.rpc.IoTDBConnectionException;
 
 /**
@@ -105,6 +107,7 @@ final class JoinedSite implements AutoCloseable {
                     .start());
         edge.set("mqtt_broker_url", "mqtt://127.0.0.1:" + INPUT_PORT);
       }
+      case OPCUA, OPCUA_LARGE -> {}
       default -> {
         edge.set("enable_mqtt_service", "true");
         edge.set("mqtt_port", Integer.toString(INPUT_PORT));
@@ -123,6 +126,22 @@ final class JoinedSite implements AutoCloseable {
         throw new IOException("the edge has not subscribed to the broker");
       }
       backoff.pause();
+    }
+  }
+
+  /** Applies opcua.conf, and waits until the edge has stored the first value of each variable. */
+  void startCollector(long variables) throws Exception {
+    Backoff backoff = Backoff.within(MonotonicClock.SYSTEM, 120_000, 20_000);
+    try (BenchClient client = edgeClient()) {
+      do {
+        if (backoff.expired()) {
+          throw new IOException(
+              "the collector has not started: " + client.first("SHOW COLLECTORS"));
+        }
+        // The PLC may still be creating its variables.
+        client.execute("LOAD CONFIGURATION");
+        backoff.pause();
+      } while (Long.parseLong(client.first("SHOW COLLECTORS").get("Values")) < variables);
     }
   }
 
@@ -149,11 +168,9 @@ final class JoinedSite implements AutoCloseable {
   /** Waits until the cloud has so many points, and checks their sum. */
   void awaitAtCloud(long points, double sum) throws Exception {
     try (BenchClient client = cloudClient()) {
-      client.awaitCount("root." + NAME, points);
+      client.awaitSum(ofReadings("count"), points);
       double found =
-          client.first("SELECT sum(*) FROM root." + NAME + ".**").values().stream()
-              .mapToDouble(Double::parseDouble)
-              .sum();
+          client.first(ofReadings("sum")).values().stream().mapToDouble(Double::parseDouble).sum();
       if (Math.abs(found - sum) > 1e-12 * sum) {
         throw new WrongResultException(
             "the cloud's values add up to " + found + " instead of " + sum);
@@ -161,8 +178,15 @@ final class JoinedSite implements AutoCloseable {
     }
   }
 
+  /** Returns a query of all readings, without the qualities that a collector adds. */
+  private static String ofReadings(String aggregate) {
+    return IntStream.range(0, Plant.SERIES_PER_DEVICE)
+        .mapToObj(i -> aggregate + "(s" + i + ")")
+        .collect(Collectors.joining(", ", "SELECT ", " FROM root." + NAME + ".**"));
+  }
+
   private BenchClient edgeClient() throws IoTDBConnectionException {
-    return BenchClient.at("127.0.0.1", edge.port("dn_rpc_port"));
+    return BenchClient.at("127.0.0.1", edge.port("dn_rpc_port"), PASSWORD, /* compressing= */ true);
   }
 
   private BenchClient cloudClient() throws IoTDBConnectionException {

@@ -33,13 +33,22 @@ final class Plant {
           .mapToObj(i -> i < READINGS ? TSDataType.DOUBLE : TSDataType.INT64)
           .toList();
 
-  private final Random random = new Random(1);
+  private final Random random;
 
   /** The counters, and the readings in thousandths. */
-  private final long[] levels = random.longs(DEVICES * SERIES_PER_DEVICE, 0, 100_000).toArray();
+  private final long[] levels;
 
   private int nextDevice;
   private long thousandths;
+
+  Plant() {
+    this(1);
+  }
+
+  Plant(long seed) {
+    random = new Random(seed);
+    levels = random.longs(DEVICES * SERIES_PER_DEVICE, 0, 100_000).toArray();
+  }
 
   /** Writes a row for each of the next ten devices in one call. */
   void writeRecords(Session session, long timeMs)

@@ -10,6 +10,8 @@ enum SensorLoad {
   BROKER("1,000 messages of one value through Mosquitto", 1, 1),
   CLIENTS("100 messages of ten values from 100 clients", 10, 10),
   DATABASES("100 messages of ten values for five databases", 10, 10),
+  OPCUA("1,000 OPC UA variables", 10, 10),
+  OPCUA_LARGE("10,000 OPC UA variables", 1, 10),
   MINUTE("One row of ten values a minute", 60_000, 10);
 
   final String title;
@@ -23,7 +25,15 @@ enum SensorLoad {
   }
 
   int devices() {
-    return this == MINUTE ? 1 : Plant.DEVICES;
+    return switch (this) {
+      case MINUTE -> 1;
+      case OPCUA_LARGE -> 10 * Plant.DEVICES;
+      default -> Plant.DEVICES;
+    };
+  }
+
+  boolean usesOpcUa() {
+    return this == OPCUA || this == OPCUA_LARGE;
   }
 
   int mqttClients() {

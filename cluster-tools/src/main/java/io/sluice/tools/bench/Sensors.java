@@ -5,15 +5,13 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Sends a load at even intervals. MQTT messages have QoS 1 and no timestamp. Not thread-safe. */
-final class Sensors implements AutoCloseable {
+/** Sends a load over HTTP or MQTT. MQTT messages have QoS 1 and no timestamp. Not thread-safe. */
+final class Sensors extends Readings {
   private final Plant plant = new Plant();
-  private final SensorLoad load;
+
   private final int inFlightMax;
   private final LineProtocolClient lines;
   private final List<MqttPublisher> clients = new ArrayList<>();
@@ -22,7 +20,7 @@ final class Sensors implements AutoCloseable {
   private long lastMs;
 
   Sensors(SensorLoad load, InetSocketAddress input, int inFlightMax) throws IOException {
-    this.load = load;
+    super(load);
     this.inFlightMax = inFlightMax;
     this.lines =
         new LineProtocolClient(
@@ -32,23 +30,16 @@ final class Sensors implements AutoCloseable {
     }
   }
 
-  /** Sends the messages of a period. It takes longer if the edge does not keep up. */
-  void run(int seconds) throws IOException {
-    long startNs = System.nanoTime();
-    for (long atMs = 0; atMs < 1_000L * seconds; atMs += load.intervalMs) {
-      if (clients.isEmpty()) {
-        // Requests that catch up after a pause must not overwrite each other's rows.
-        lastMs = Math.max(lastMs + 1, System.currentTimeMillis());
-        lines.send(plant.lines(lastMs));
-      } else {
-        publish();
-      }
-      points += load.valuesPerMessage;
-      long dueNs = startNs + TimeUnit.MILLISECONDS.toNanos(atMs + load.intervalMs);
-      while (System.nanoTime() < dueNs) {
-        LockSupport.parkNanos(dueNs - System.nanoTime());
-      }
+  @Override
+  void sendNext() throws IOException {
+    if (clients.isEmpty()) {
+      // Requests that catch up after a pause must not overwrite each other's rows.
+      lastMs = Math.max(lastMs + 1, System.currentTimeMillis());
+      lines.send(plant.lines(lastMs));
+    } else {
+      publish();
     }
+    points += load.valuesPerMessage;
   }
 
   private void publish() throws IOException {
@@ -71,16 +62,19 @@ final class Sensors implements AutoCloseable {
     }
   }
 
+  @Override
   void awaitAcknowledgements() throws IOException {
     for (MqttPublisher client : clients) {
       client.awaitAllBut(0);
     }
   }
 
+  @Override
   long points() {
     return points;
   }
 
+  @Override
   double sum() {
     return plant.sum();
   }

@@ -35,6 +35,7 @@ final class LiveDemo {
     try {
       out.println("Starting a cloud and " + EDGES + " edges in " + folder.path() + " ...");
       fleet.start();
+      addPlc();
       printAddresses();
       unplugOnEnter();
       // Without a terminal, the input ends at once.
@@ -43,6 +44,15 @@ final class LiveDemo {
       out.println("The demo failed: " + e.getMessage());
     }
     return 1;
+  }
+
+  private void addPlc() throws IoTDBConnectionException, StatementExecutionException {
+    try {
+      fleet.addPlc();
+      out.println(LiveFleet.name(1) + " collects root.plant.plc from a simulated PLC over OPC UA.");
+    } catch (IOException e) {
+      out.println("The demo continues without OPC UA, because " + e.getMessage() + ".");
+    }
   }
 
   private void printAddresses() {

@@ -5,10 +5,13 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import io.sluice.tools.local.FreePorts;
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
+import io.sluice.tools.local.SimulatedPlc;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
@@ -44,6 +47,7 @@ public final class LiveFleet implements AutoCloseable {
   /** Has one thread for each edge, so that an unplugged edge delays no other. */
   private final ScheduledExecutorService writers;
 
+  private Optional<SimulatedPlc> plc = Optional.empty();
   private boolean closed;
 
   /**
@@ -76,6 +80,27 @@ public final class LiveFleet implements AutoCloseable {
     for (int site = 1; site <= edgeCount; site++) {
       enrol(site, token);
     }
+  }
+
+  /** Starts a simulated PLC, from which the first edge collects over OPC UA. */
+  public synchronized void addPlc()
+      throws IOException, IoTDBConnectionException, StatementExecutionException {
+    var started = new SimulatedPlc(edge(1), ports.take(1).get(0), "root.plant.plc");
+    plc = Optional.of(started);
+    var sensors = new SimulatedSensors(1);
+    var unused =
+        writers.scheduleAtFixedRate(
+            () -> {
+              try {
+                started.set(sensors.press(System.currentTimeMillis()));
+              } catch (IOException e) {
+                throw new UncheckedIOException(e);
+              }
+            },
+            0,
+            SimulatedSensors.INTERVAL_MS,
+            MILLISECONDS);
+    execute(edge(1), List.of("LOAD CONFIGURATION"));
   }
 
   /**
@@ -187,6 +212,7 @@ public final class LiveFleet implements AutoCloseable {
   public synchronized void close() throws IOException, InterruptedException {
     closed = true;
     writers.shutdownNow();
+    plc.ifPresent(SimulatedPlc::close);
     for (LocalNode node : nodes) {
       node.kill9();
     }

@@ -4,7 +4,9 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.StringJoiner;
 
-/** The readings of one edge's oven and pump, as INSERT statements. Not thread-safe. */
+/**
+ * The readings of one edge's machines: INSERT statements, and the input of a PLC. Not thread-safe.
+ */
 final class SimulatedSensors {
   static final long INTERVAL_MS = 1_000;
 
@@ -12,6 +14,7 @@ final class SimulatedSensors {
 
   private final int site;
   private final Random noise;
+  private long strokes;
 
   SimulatedSensors(int site) {
     this.site = site;
@@ -50,6 +53,16 @@ final class SimulatedSensors {
               1.5 + 0.1 * noise.nextGaussian() + (noise.nextInt(300) == 0 ? 3 : 0)));
     }
     return values.toString();
+  }
+
+  /** Returns the variables of the press, as a line for the simulated PLC. */
+  String press(long timeMs) {
+    return String.format(
+        Locale.ROOT,
+        "press force[kN]=%.1f oil[°C]=%.1f strokes=%d",
+        400 + 60 * Math.sin(phase(timeMs, 1)) + 4 * noise.nextGaussian(),
+        45 + 3 * Math.sin(phase(timeMs, 9)),
+        ++strokes);
   }
 
   private static StringJoiner insert(String deviceAndColumns) {

@@ -114,7 +114,7 @@ public final class LocalNode implements AutoCloseable {
     return output;
   }
 
-  private ProcessBuilder launch(String... arguments) {
+  ProcessBuilder launch(String... arguments) {
     List<String> command = new ArrayList<>(List.of(launcher.script().toString()));
     command.addAll(List.of(arguments));
     command.addAll(List.of("--home", home.toString(), "--conf", home.resolve("conf").toString()));

@@ -35,7 +35,7 @@ public final class MqttParameters {
           "mqtt_sync_window_in_ms",
           Parameter.integer(0, 2_000),
           "250",
-          "The longest time for which an MQTT message waits to share a disk sync with others. A longer"
+          "The longest time for which an MQTT or OPC UA message waits to share a disk sync with others. A longer"
               + " window spares flash storage. With 0, no message waits and no wear is reported.");
   public static final Parameter<String> FORMAT =
       of(

@@ -274,6 +274,36 @@ public enum ProblemCode {
       InCause.LABELLED,
       60,
       "Change the publisher as the text describes."),
+  COLLECTOR_DOWN(
+      Origin.NODE,
+      Severity.CRITICAL,
+      InCause.LABELLED,
+      20,
+      "Check the OPC UA server and its section in opcua.conf. The collector reconnects automatically."),
+  COLLECTOR_GAP(
+      Origin.NODE,
+      Severity.WARNING,
+      InCause.LABELLED,
+      0,
+      "Run SHOW COLLECTORS at the edge, or INSPECT SENDERS name COLLECTORS. If gaps recur, let the server grant longer queues."),
+  COLLECTOR_VARIABLES(
+      Origin.NODE,
+      Severity.WARNING,
+      InCause.LABELLED,
+      20,
+      "Run SHOW COLLECTORS at the edge, or INSPECT SENDERS name COLLECTORS. Correct or exclude the variables that it names."),
+  COLLECTOR_CLOCK(
+      Origin.NODE,
+      Severity.WARNING,
+      InCause.LABELLED,
+      20,
+      "Synchronize the clocks of the OPC UA server and the edge, or follow the text."),
+  COLLECTOR_FILE(
+      Origin.NODE,
+      Severity.WARNING,
+      InCause.LABELLED,
+      10,
+      "Correct opcua.conf, and run LOAD CONFIGURATION."),
   NO_CONFIG_NODE(
       Origin.NODE, Severity.CRITICAL, InCause.NONE, 10, "Start a majority of the ConfigNodes."),
   REPLICA_DOWN(
@@ -412,6 +442,7 @@ public enum ProblemCode {
                 READ_ONLY,
                 WRITES_REJECTED,
                 MQTT_BROKER,
+                COLLECTOR_DOWN,
                 NO_CONFIG_NODE,
                 REGION_UNAVAILABLE);
         causes.remove(this);
@@ -419,7 +450,7 @@ public enum ProblemCode {
       }
       case BACKLOG -> EnumSet.of(SOURCE);
       case SOURCE -> EnumSet.of(CORRUPT_FILE);
-      case WRITES_REJECTED, CONTINUOUS_QUERY, MQTT_BROKER ->
+      case WRITES_REJECTED, CONTINUOUS_QUERY, MQTT_BROKER, COLLECTOR_DOWN ->
           EnumSet.of(READ_ONLY, REGION_UNAVAILABLE);
       case REPLICA_DOWN -> EnumSet.of(DISK_FAILED);
       case DISK_LOW -> EnumSet.of(READ_ONLY);

@@ -14,6 +14,7 @@ public enum ManagedKind {
   MQTT_RULES,
   TTL,
   CONTINUOUS_QUERIES,
+  OPCUA_NODES,
   SERIES,
   PIPE_DETAILS,
   LOG,
@@ -21,7 +22,8 @@ public enum ManagedKind {
   TTL_UNSELECTED;
 
   /** The kinds that are also the names of settings. */
-  public static final List<ManagedKind> SETTINGS = List.of(MQTT_RULES, TTL, CONTINUOUS_QUERIES);
+  public static final List<ManagedKind> SETTINGS =
+      List.of(MQTT_RULES, TTL, CONTINUOUS_QUERIES, OPCUA_NODES);
 
   private static final Pattern SEPARATOR = Pattern.compile("[,\\s]+");
 

@@ -28,6 +28,7 @@ import io.sluice.datanode.catalog.SureExpiry;
 import io.sluice.datanode.continuous.StartedRuns;
 import io.sluice.datanode.engine.Engine;
 import io.sluice.datanode.ingest.IngestThreads;
+import io.sluice.datanode.internal.client.ClusterCollectors;
 import io.sluice.datanode.internal.client.ClusterTasks;
 import io.sluice.datanode.internal.client.ReceivingCluster;
 import io.sluice.datanode.internal.client.ScrubbedCluster;
@@ -86,6 +87,7 @@ public final class DataNode implements AutoCloseable {
   private final NodeEnvironment node;
   private final ClusterServices cluster;
   private final RegionServices regions;
+  private final ConfiguredCollectors collectors;
 
   private DataNode(NodeEnvironment node, NodeFault fault, Resources resources)
       throws IOException, StatusException, InterruptedException {
@@ -93,6 +95,8 @@ public final class DataNode implements AutoCloseable {
     this.node = node;
     this.cluster = new ClusterServices(node, fault, resources);
     this.regions = new RegionServices(node, cluster, resources);
+    this.collectors = new ConfiguredCollectors(node, cluster, problems);
+    node.reconfiguration.onReloadOfFiles(collectors);
   }
 
   /**
@@ -169,6 +173,7 @@ public final class DataNode implements AutoCloseable {
                 node.settings.get(MqttParameters.SYNC_WINDOW_MS),
                 node.clock));
     MqttStartup.start(node, cluster, sessions, lines, problems, ingestion);
+    collectors.start(sessions, ingestion, resources);
     publishMetrics(pipes, clients, unknown);
     // These run first at a stop, while the node still serves and forwards requests.
     resources.add(
@@ -308,7 +313,9 @@ public final class DataNode implements AutoCloseable {
             new ClusterTasks(nodeId, catalog, regions.routes, tasks),
             new RunningQueries(nodeId, WallClock.SYSTEM),
             UsageMeters.start(node, pipes),
-            new ReceivedMqttRules(node.settings, catalog)),
+            new ReceivedMqttRules(node.settings, catalog),
+            ConfiguredCollectors::namesIn,
+            new ClusterCollectors(nodeId, catalog, regions.routes, collectors::list)),
         StatementExecutor.Options.of(node.settings),
         WallClock.SYSTEM);
   }
@@ -336,7 +343,8 @@ public final class DataNode implements AutoCloseable {
                     continuousQueries,
                     NodeConfiguration.of(node.reconfiguration),
                     pipes.receiver()::refuses,
-                    problems),
+                    problems,
+                    collectors::list),
                 InternalService.Options.DEFAULT,
                 node.checks,
                 node.clock));

@@ -162,6 +162,11 @@ final class NodeMeters {
             ProblemCode.MQTT_BROKER,
             ProblemCode.MQTT_RULES,
             ProblemCode.MQTT_WEAR,
+            ProblemCode.COLLECTOR_DOWN,
+            ProblemCode.COLLECTOR_GAP,
+            ProblemCode.COLLECTOR_VARIABLES,
+            ProblemCode.COLLECTOR_CLOCK,
+            ProblemCode.COLLECTOR_FILE,
             ProblemCode.CONTINUOUS_QUERY)) {
       Gauge.builder("sluice.node.problem", () -> problems.has(kind) ? 1 : 0)
           .description("1 while a component of this node has a standing problem")

@@ -110,6 +110,10 @@ final class ReloadedFile<T> implements Reconfiguration.Listener, Supplier<T> {
     return accepted.value();
   }
 
+  T checked() {
+    return checked.value();
+  }
+
   @Override
   public void reload(Settings fresh, boolean dryRun)
       throws Reconfiguration.SettingsRefusedException {

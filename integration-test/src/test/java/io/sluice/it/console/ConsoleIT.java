@@ -132,4 +132,12 @@ class ConsoleIT {
       super(setup);
     }
   }
+
+  @Nested
+  @Order(8)
+  class Collecting extends CollectorCases {
+    Collecting() {
+      super(setup);
+    }
+  }
 }

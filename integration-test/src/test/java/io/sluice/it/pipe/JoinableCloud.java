@@ -9,10 +9,10 @@ import java.time.Duration;
 import java.util.List;
 
 /** A running DataNode whose cluster has an authority. */
-record JoinableCloud(LocalNode node) {
+public record JoinableCloud(LocalNode node) {
   private static final String PASSWORD = "cloud-password";
 
-  static JoinableCloud create(LocalNode node, String hosts) throws Exception {
+  public static JoinableCloud create(LocalNode node, String hosts) throws Exception {
     NodeStatements.run(
         node,
         "ALTER USER root SET PASSWORD '" + PASSWORD + "'",
@@ -24,23 +24,29 @@ record JoinableCloud(LocalNode node) {
     return node.port("dn_rpc_port");
   }
 
-  String address() {
+  public String address() {
     return "127.0.0.1:" + port();
   }
 
-  String token(String attributes) throws Exception {
+  public String token(String attributes) throws Exception {
     return column("CREATE JOIN TOKEN WITH " + attributes, "Token").get(0);
   }
 
-  void run(String... statements) throws Exception {
+  public void run(String... statements) throws Exception {
     try (Sql sql = Sql.as("root", PASSWORD, node)) {
       sql.run(statements);
     }
   }
 
-  List<String> column(String query, String column) throws Exception {
+  public List<String> column(String query, String column) throws Exception {
     try (Sql sql = Sql.as("root", PASSWORD, node)) {
       return NodeStatements.column(sql, query, column);
+    }
+  }
+
+  public Sql.Table table(String query) throws Exception {
+    try (Sql sql = Sql.as("root", PASSWORD, node)) {
+      return sql.table(query);
     }
   }
 

@@ -90,6 +90,8 @@ public final class NewIdentity {
     }
     // Pipes that were dropped before are the original's to announce.
     DurableFiles.deleteTree(home.settings().folder(Parameters.DN_SYNC_DIR).resolve("dropped"));
+    // A copy must not take the original's OPC UA subscriptions.
+    DurableFiles.deleteTree(home.settings().folder(Parameters.DN_SYSTEM_DIR).resolve("collectors"));
     home.configNode().orElseThrow().changeCluster(newId, name);
     home.dataNode().orElseThrow().changeCluster(newId, name);
     marker.finish();

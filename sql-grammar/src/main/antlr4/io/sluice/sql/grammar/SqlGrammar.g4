@@ -56,6 +56,7 @@ statement
   | SHOW (CURRENT_USER | CURRENT_SQL_DIALECT | CURRENT_TIMESTAMP | CURRENT_DATABASE)      # showCurrent
   | SHOW VERSION                                                                          # showVersion
   | SHOW USAGE                                                                            # showUsage
+  | SHOW COLLECTORS                                                                       # showCollectors
   | SHOW CLUSTER DETAILS?                                                                 # showCluster
   | SHOW CLUSTERID                                                                        # showClusterId
   | SHOW DATANODES                                                                        # showDataNodes
@@ -296,7 +297,7 @@ keyword
   | SOFFSET | START | STATEFUL | STATELESS | STOP | STORAGE | SYSTEM | TAGS | TASK | TASKS | TEMPLATE | TEMPLATES
   | THEN | TIMEOUT | TIMESERIES | TIME_ZONE | TO | TRIGGER | TRIGGERS | TRUE | TTL | UNSET | UPSERT | URLS | USER
   | AUTHORITY | JOIN | TOKEN | TOKENS | OUTAGES | REQUEST | REQUESTS | RESET | SETTINGS
-  | ANALYZE | ESCAPE | VERBOSE | TYPE | BACKUP | BALANCER | CANCEL | MIGRATIONS | UNPIN | USAGE
+  | ANALYZE | ESCAPE | VERBOSE | TYPE | BACKUP | BALANCER | CANCEL | MIGRATIONS | UNPIN | USAGE | COLLECTORS
   | PROBLEMS | SILENCE | SILENCES | WEBHOOK | WEBHOOKS
   | USING | VALUES | VARIABLES | VERIFY | VERSION | WHEN | WHERE | WITH
   ;

@@ -148,6 +148,11 @@ abstract class ClusterBuilder extends SqlGrammarBaseVisitor<Statement> {
   }
 
   @Override
+  public Statement visitShowCollectors(SqlGrammar.ShowCollectorsContext context) {
+    return new ClusterStatement.ShowCollectors();
+  }
+
+  @Override
   public Statement visitShowCluster(SqlGrammar.ShowClusterContext context) {
     return new ClusterStatement.ShowCluster(context.DETAILS() != null);
   }

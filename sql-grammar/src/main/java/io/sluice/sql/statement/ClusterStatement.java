@@ -26,6 +26,9 @@ public sealed interface ClusterStatement extends Statement {
 
   record ShowUsage() implements ClusterStatement {}
 
+  /** SHOW COLLECTORS. */
+  record ShowCollectors() implements ClusterStatement {}
+
   record ShowCluster(boolean details) implements ClusterStatement {}
 
   record ShowClusterId() implements ClusterStatement {}

@@ -14,7 +14,7 @@ public sealed interface Directive {
   /** The limit of a setting's value, and of a request's patterns as a list. */
   int VALUE_CHARS_MAX = 2_000;
 
-  /** The limit of the MQTT rules, the TTLs and the continuous queries, each. */
+  /** The limit of the value of a {@link ManagedKind}. */
   int DOCUMENT_CHARS_MAX = 20_000;
 
   /** Returns the statement's time in epoch milliseconds, raised where needed to make it ascend. */
@@ -125,7 +125,8 @@ public sealed interface Directive {
     PIPE_DETAILS(5, ManagedKind.PIPE_DETAILS),
     NODE_LOG(6, ManagedKind.LOG),
     SYNC_LOG(7, ManagedKind.LOG),
-    CONTINUOUS_QUERIES(8, ManagedKind.CONTINUOUS_QUERIES);
+    CONTINUOUS_QUERIES(8, ManagedKind.CONTINUOUS_QUERIES),
+    COLLECTORS(9, ManagedKind.OPCUA_NODES);
 
     final int code;
     private final ManagedKind inspected;

@@ -12,7 +12,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * MQTT rules, TTLs or continuous queries that a sender has accepted from a receiver (ADR 96).
+ * MQTT rules, OPC UA variables, TTLs or continuous queries that a sender has accepted from a
+ * receiver (ADR 96).
  *
  * @param sink the name of the sink that leads to the receiver
  * @param paths all series on which the setting can act

@@ -214,7 +214,8 @@ public abstract class LoopbackNode {
                     new FakeContinuousRuns(),
                     List::of,
                     refusedSenders::contains,
-                    new NodeProblems()),
+                    new NodeProblems(),
+                    List::of),
                 tuning().service(),
                 executor,
                 tuning().serviceClock()));

@@ -30,6 +30,7 @@ import io.sluice.sql.expression.Attribute;
 import io.sluice.sql.statement.ContinuousQueryStatement;
 import java.nio.ByteBuffer;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -55,7 +56,13 @@ public record DirectiveExecutor(
     catalog.refresh();
     ManagedSettings.validate(
         settings.stream().map(one -> new Attribute(one.attribute(), one.value())).toList());
-    List<ParsedSetting> parsed = parser.parse(settings);
+    List<ParsedSetting> parsed = new ArrayList<>();
+    for (ParsedSetting one : parser.parse(settings)) {
+      parsed.add(
+          one.setting().needs().orElse(null) == ManagedKind.OPCUA_NODES
+              ? withCollectors(one.setting(), optIn)
+              : one);
+    }
     rejectIf(ParsedSetting.obstacle(parsed, optIn, received(pipe, ManagedKind.TTL)));
     for (ParsedSetting one : parsed) {
       checkAgainstCluster(pipe, one);
@@ -73,6 +80,29 @@ public record DirectiveExecutor(
       RemoteFailure.check(configNode.call(node -> node.acceptSettings(accepted, prepared)));
     }
     catalog.refresh();
+  }
+
+  /** The receiver does not learn of collectors outside the managed selection. */
+  private ParsedSetting withCollectors(Directive.Setting setting, OptIn optIn)
+      throws StatusException {
+    List<PathPattern> paths = new ArrayList<>();
+    AnswerTable collectors = inspections.collectors(optIn.selection());
+    for (String name : parser.collectorNodes().collectorsOf(setting.value())) {
+      rejectIf(optIn.obstacle(setting, List.of()));
+      List<PathPattern> series =
+          collectors.rows().stream()
+              .filter(row -> row.get(0).equals(name))
+              .map(row -> Inspections.seriesOf(collectors, row))
+              .toList();
+      if (series.isEmpty()) {
+        throw new StatusException(
+            StatusCode.PIPESINK_ERROR,
+            "The sender has no collector %s within its managed_selection. Only its own opcua.conf can add one."
+                .formatted(name));
+      }
+      paths.addAll(series);
+    }
+    return new ParsedSetting(setting, paths);
   }
 
   private void checkAgainstCluster(PipeInfo pipe, ParsedSetting parsed) throws StatusException {

@@ -20,6 +20,7 @@ import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.datanode.statement.StatementExecutor;
+import io.sluice.sql.statement.ClusterStatement;
 import io.sluice.sql.statement.ContinuousQueryStatement;
 import io.sluice.sql.statement.PipeStatement;
 import io.sluice.sql.statement.Slice;
@@ -47,6 +48,7 @@ public record Inspections(StatementExecutor statements, ClusterRegions regions, 
           case SERIES -> series(visible);
           case PIPE_DETAILS -> details(pipe);
           case CONTINUOUS_QUERIES -> queries(queries);
+          case COLLECTORS -> collectors(visible);
           case SYNC_LOG -> new LogTail(visible).of(logs.resolve("sync.log"));
           default -> new LogTail(visible).of(logs.resolve("node.log"));
         };
@@ -72,6 +74,20 @@ public record Inspections(StatementExecutor statements, ClusterRegions regions, 
         table(statements.execute(new ContinuousQueryStatement.Show(), DirectiveExecutor.asRoot()));
     return new AnswerTable(
         all.columns(), all.rows().stream().filter(row -> names.contains(row.get(0))).toList());
+  }
+
+  /** Returns the rows of SHOW COLLECTORS whose series are all visible. */
+  AnswerTable collectors(ManagedSelection visible) throws StatusException {
+    AnswerTable all =
+        table(
+            statements.execute(new ClusterStatement.ShowCollectors(), DirectiveExecutor.asRoot()));
+    return new AnswerTable(
+        all.columns(),
+        all.rows().stream().filter(row -> visible.includes(seriesOf(all, row))).toList());
+  }
+
+  static PathPattern seriesOf(AnswerTable collectors, List<String> row) {
+    return PathPattern.parse(row.get(collectors.columns().indexOf("Path"))).child("**");
   }
 
   /** Returns the matching series by path, and at most one more than an answer can have. */

@@ -83,6 +83,7 @@ public final class StatementNeeds {
           Map.entry(ClusterStatement.ShowBackup.class, Need.of(Privilege.MAINTAIN)),
           Map.entry(ClusterStatement.StartBackup.class, Need.of(Privilege.MAINTAIN)),
           Map.entry(ClusterStatement.ShowBalancer.class, Need.of(Operation.SHOW_CLUSTER)),
+          Map.entry(ClusterStatement.ShowCollectors.class, Need.of(Privilege.SHOW_PIPES)),
           Map.entry(ClusterStatement.ShowUsage.class, Need.of(Operation.SHOW_CLUSTER)),
           Map.entry(ClusterStatement.RemoveDataNodes.class, Need.of(Privilege.MAINTAIN)),
           Map.entry(ClusterStatement.RemoveConfigNode.class, Need.of(Privilege.MAINTAIN)),

@@ -5,6 +5,7 @@ import io.sluice.common.config.Settings;
 import io.sluice.common.node.DailyUsage;
 import io.sluice.common.node.NodeConfiguration;
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.rpc.CollectorInfo;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeBase;
@@ -23,6 +24,7 @@ import io.sluice.datanode.statement.cluster.ClusterStatements;
 import io.sluice.datanode.statement.cluster.ConfigurationStatements;
 import io.sluice.datanode.statement.cluster.ServerVersion;
 import io.sluice.datanode.statement.load.FileLoads;
+import io.sluice.datanode.statement.management.CollectorNodesCheck;
 import io.sluice.datanode.statement.management.ManagementStatements;
 import io.sluice.datanode.statement.management.MqttRuleCheck;
 import io.sluice.datanode.statement.management.SettingParser;
@@ -84,6 +86,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Executes SQL. Thread-safe; a call returns when its result is final. */
@@ -139,7 +142,9 @@ public final class StatementExecutor {
       TaskTable clusterTasks,
       RunningQueries running,
       DailyUsage usage,
-      MqttRuleCheck mqttRules) {}
+      MqttRuleCheck mqttRules,
+      CollectorNodesCheck collectorNodes,
+      Supplier<List<CollectorInfo>> collectors) {}
 
   /**
    * @param storage default encodings and compression of series
@@ -211,7 +216,12 @@ public final class StatementExecutor {
             ports.configNode(), ports.configuration(), ports.regions()::features);
     this.cluster =
         new ClusterStatements(
-            ports.configNode(), ports.configuration(), options.version(), ports.usage(), functions);
+            ports.configNode(),
+            ports.configuration(),
+            options.version(),
+            ports.usage(),
+            ports.collectors(),
+            functions);
     this.pipeSinks =
         new PipeSinkStatements(
             ports.configNode(),
@@ -237,7 +247,7 @@ public final class StatementExecutor {
         new ManagementStatements(
             ports.configNode(),
             regions,
-            new SettingParser(ports.mqttRules(), regions::precision, clock),
+            new SettingParser(ports.mqttRules(), ports.collectorNodes(), regions::precision, clock),
             clock);
     var verification = new PipeVerification(sent, ports.verifier());
     this.directed = new DirectedPipes(sent, pipes, pipeSinks, verification, ports.sinkProbe());

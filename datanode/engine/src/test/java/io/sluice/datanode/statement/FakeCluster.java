@@ -40,6 +40,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import org.apache.thrift.TException;
 
@@ -123,7 +124,9 @@ public final class FakeCluster extends FakeDatabases {
             tasks,
             running,
             new DailyUsage(() -> 0, () -> 0, () -> 0),
-            rules -> List.of()),
+            rules -> List.of(),
+            nodes -> Set.of(),
+            List::of),
         options,
         clock());
   }

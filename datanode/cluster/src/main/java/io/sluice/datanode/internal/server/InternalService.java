@@ -10,6 +10,7 @@ import io.sluice.common.rpc.BackgroundTasksResp;
 import io.sluice.common.rpc.BackupJob;
 import io.sluice.common.rpc.BackupJobResp;
 import io.sluice.common.rpc.ChangeRegionMembersReq;
+import io.sluice.common.rpc.CollectorInfo;
 import io.sluice.common.rpc.ContinuousQueryRun;
 import io.sluice.common.rpc.ContinuousQueryRunResp;
 import io.sluice.common.rpc.CreateRegionReq;
@@ -50,6 +51,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * What this DataNode does for the ConfigNodes and the other DataNodes of its cluster. Every method
@@ -89,7 +91,8 @@ public final class InternalService extends RegionCalls {
       ContinuousRuns continuous,
       NodeConfiguration configuration,
       Predicate<SourceCheckpoint.PipeFacts> refused,
-      NodeProblems problems) {}
+      NodeProblems problems,
+      Supplier<List<CollectorInfo>> collectors) {}
 
   /**
    * @param scansMax open scans of other nodes
@@ -366,6 +369,11 @@ public final class InternalService extends RegionCalls {
   @Override
   public Status runContinuousQuery(ContinuousQueryRun run) {
     return done("Run continuous query", () -> ports.continuous().run(run));
+  }
+
+  @Override
+  public List<CollectorInfo> collectors() {
+    return ports.collectors().get();
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.sluice.datanode.statement.cluster;
 import io.sluice.common.node.DailyUsage;
 import io.sluice.common.node.NodeConfiguration;
 import io.sluice.common.rpc.ClusterStateResp;
+import io.sluice.common.rpc.CollectorInfo;
 import io.sluice.common.rpc.ConfigNodeLocation;
 import io.sluice.common.rpc.DataNodeLocation;
 import io.sluice.common.rpc.NodeState;
@@ -21,6 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.tsfile.enums.TSDataType;
 
@@ -56,6 +58,7 @@ public final class ClusterStatements {
   private final NodeConfiguration configuration;
   private final ServerVersion version;
   private final DailyUsage usage;
+  private final Supplier<List<CollectorInfo>> collectors;
   private final MembershipStatements membership;
   private final FunctionStatements functions;
 
@@ -64,11 +67,13 @@ public final class ClusterStatements {
       NodeConfiguration configuration,
       ServerVersion version,
       DailyUsage usage,
+      Supplier<List<CollectorInfo>> collectors,
       CatalogFunctions functions) {
     this.configNode = configNode;
     this.configuration = configuration;
     this.version = version;
     this.usage = usage;
+    this.collectors = collectors;
     this.membership = new MembershipStatements(configNode);
     this.functions = new FunctionStatements(configNode, functions);
   }
@@ -95,6 +100,9 @@ public final class ClusterStatements {
     }
     if (statement instanceof ClusterStatement.ShowUsage) {
       return usage(usage.recent());
+    }
+    if (statement instanceof ClusterStatement.ShowCollectors) {
+      return CollectorTable.of(collectors.get(), zone);
     }
     if (statement instanceof ClusterStatement.ShowVariables) {
       return variables();

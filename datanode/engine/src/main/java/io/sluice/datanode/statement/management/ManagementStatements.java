@@ -146,7 +146,7 @@ public record ManagementStatements(
             () ->
                 new StatusException(
                     StatusCode.SEMANTIC_ERROR,
-                    "INSPECT SENDERS must end with SERIES [pattern], PIPE_DETAILS, CONTINUOUS_QUERIES, NODE_LOG or SYNC_LOG."));
+                    "INSPECT SENDERS must end with SERIES [pattern], PIPE_DETAILS, CONTINUOUS_QUERIES, COLLECTORS, NODE_LOG or SYNC_LOG."));
   }
 
   private static PipeSelection selection(List<List<String>> patterns, TimeRange times)

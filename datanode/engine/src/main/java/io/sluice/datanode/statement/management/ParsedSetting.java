@@ -22,7 +22,7 @@ public record ParsedSetting(
     List<PathPattern> paths,
     Map<String, Long> ttlRules,
     List<ContinuousQueryStatement.Create> queries) {
-  ParsedSetting(Directive.Setting setting, List<PathPattern> paths) {
+  public ParsedSetting(Directive.Setting setting, List<PathPattern> paths) {
     this(setting, paths, Map.of(), List.of());
   }
 

@@ -33,7 +33,10 @@ import java.util.stream.Collectors;
  * Parses settings. The receiver does that to reject mistakes early, and each sender does it again.
  */
 public record SettingParser(
-    MqttRuleCheck mqtt, Supplier<TimePrecision> precision, WallClock clock) {
+    MqttRuleCheck mqtt,
+    CollectorNodesCheck collectorNodes,
+    Supplier<TimePrecision> precision,
+    WallClock clock) {
   private static final int ENTRIES_MAX = 100;
   private static final int PATH_CHARS_MAX = 1_024;
   private static final String BELOW = "**";
@@ -61,6 +64,9 @@ public record SettingParser(
     ManagedKind kind = setting.needs().orElse(null);
     if (kind == ManagedKind.MQTT_RULES) {
       return new ParsedSetting(setting, mqtt.affectedSeries(setting.value()));
+    } else if (kind == ManagedKind.OPCUA_NODES) {
+      // Only the sender knows the paths of its collectors.
+      collectorNodes.collectorsOf(setting.value());
     } else if (kind == ManagedKind.TTL) {
       return ttls(setting);
     } else if (kind == ManagedKind.CONTINUOUS_QUERIES) {

@@ -28,7 +28,11 @@ class SettingParserTest {
               new PipeSelection(ManagedSelection.parsePatterns("root.a.sent.**"), TimeRange.ALL)));
 
   private static List<ParsedSetting> parse(String attribute, String value) throws StatusException {
-    return new SettingParser(rules -> List.of(), () -> TimePrecision.MILLISECOND, WallClock.SYSTEM)
+    return new SettingParser(
+            rules -> List.of(),
+            nodes -> Set.of(),
+            () -> TimePrecision.MILLISECOND,
+            WallClock.SYSTEM)
         .parse(List.of(new Directive.Setting(1, "ann", attribute, value)));
   }
 

@@ -1,4 +1,4 @@
-/** @file Shows and changes the MQTT rules, TTLs and continuous queries of edges. */
+/** @file Shows and changes the MQTT rules, OPC UA variables, TTLs and continuous queries of edges. */
 import { may } from "../app/access.js";
 import { selectRows } from "../app/api.js";
 import { quoteText } from "../sql/quote.js";
@@ -23,6 +23,12 @@ const KINDS = [
     label: "MQTT rules",
     example: "[plant/+/tags]\npath = root.plant.{2}.{tag}\nvalue_keys = value",
     hint: "These rules apply before those of the edge.",
+  },
+  {
+    name: "opcua_nodes",
+    label: "OPC UA variables",
+    example: "[press1]\nnodes = Objects/Press/**",
+    hint: "These patterns replace those of a collector that the edge has configured.",
   },
   {
     name: "ttl",

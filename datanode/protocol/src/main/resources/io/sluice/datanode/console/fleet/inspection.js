@@ -16,6 +16,7 @@ const SUBJECTS = [
     kind: "continuous_queries",
     label: "Continuous queries from this cluster",
   },
+  { value: "COLLECTORS", kind: "opcua_nodes", label: "OPC UA collectors" },
   { value: "NODE_LOG", kind: "log", label: "End of node.log" },
   { value: "SYNC_LOG", kind: "log", label: "End of sync.log" },
 ];

@@ -58,7 +58,10 @@ export function addEdge(onCreated) {
         "div",
         {},
         checkbox("Let this cluster change the edge's settings and ask it for data", manage),
-        checkbox("Also let it set MQTT rules, TTLs and summaries, and read the logs", allow),
+        checkbox(
+          "Also let it set MQTT rules, OPC UA variables, TTLs and summaries, and read the logs",
+          allow,
+        ),
         checkbox("Replace the existing edge that has this name", replace),
       ),
     ],

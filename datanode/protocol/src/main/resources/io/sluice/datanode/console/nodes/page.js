@@ -9,6 +9,7 @@ import { pollerState } from "../ui/states.js";
 import { Table } from "../ui/table.js";
 import { balancerSection, loadBalancer } from "./balancer.js";
 import { loadNodes, loadReplicas } from "./cluster.js";
+import { collectorsSection, loadCollectors } from "./collectors.js";
 import { statusCard } from "./status.js";
 
 /**
@@ -88,6 +89,7 @@ export function nodesPage(_parameters, signal) {
     redraw: draw,
   });
   const balancer = balancerSection(draw);
+  const collectors = collectorsSection(draw);
   const cluster = new Poller(
     (request) =>
       Promise.all([
@@ -95,6 +97,7 @@ export function nodesPage(_parameters, signal) {
         loadReplicas(request),
         fetchNodeStatus(request),
         loadBalancer(request),
+        loadCollectors(request),
       ]),
     draw,
     INTERVAL_MS,
@@ -102,12 +105,13 @@ export function nodesPage(_parameters, signal) {
   );
 
   function draw() {
-    const [nodes, replicas = [], status, steps = []] = cluster.value ?? [];
+    const [nodes, replicas = [], status, steps = [], collecting = []] = cluster.value ?? [];
     render(
       above,
       pollerState(cluster),
       nodes && h("section", { class: "card" }, nodeTable.view(nodes)),
       status && statusCard(status),
+      collecting.length > 0 && collectors(collecting),
     );
     // A single DataNode that has nothing to do needs no balancer.
     const several = (nodes ?? []).filter(({ row }) => row.NodeType === "DataNode").length > 1;

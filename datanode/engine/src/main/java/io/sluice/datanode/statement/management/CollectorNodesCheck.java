@@ -1,0 +1,15 @@
+package io.sluice.datanode.statement.management;
+
+import io.sluice.common.status.StatusException;
+import java.util.Set;
+
+/** Checks a choice of OPC UA variables, whose syntax only the collectors know. */
+@FunctionalInterface
+public interface CollectorNodesCheck {
+  /**
+   * Returns the names of the collectors that the setting changes.
+   *
+   * @throws StatusException with the line and the cause of every mistake
+   */
+  Set<String> collectorsOf(String setting) throws StatusException;
+}

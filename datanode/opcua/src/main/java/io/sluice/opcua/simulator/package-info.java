@@ -1,0 +1,2 @@
+/** An OPC UA server for the demo, the benchmark and first trials. */
+package io.sluice.opcua.simulator;

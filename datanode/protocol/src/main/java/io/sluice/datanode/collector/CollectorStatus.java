@@ -1,0 +1,309 @@
+package io.sluice.datanode.collector;
+
+import io.sluice.common.net.LogText;
+import io.sluice.common.net.RefusalLog;
+import io.sluice.common.problem.Durations;
+import io.sluice.common.problem.Finding;
+import io.sluice.common.problem.ProblemCode;
+import io.sluice.common.rpc.CollectorInfo;
+import io.sluice.common.time.MonotonicClock;
+import io.sluice.datanode.collector.config.CollectorSettings;
+import io.sluice.datanode.collector.core.Batch;
+import io.sluice.datanode.collector.core.ClockOffsets;
+import io.sluice.datanode.collector.core.Gaps;
+import io.sluice.datanode.collector.core.Progress;
+import io.sluice.datanode.collector.core.Recorder;
+import io.sluice.datanode.collector.core.Subscription;
+import io.sluice.datanode.collector.core.Ticks;
+import io.sluice.datanode.collector.core.Variable;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What an operator sees of one collector. The texts of problems name no variable, because they
+ * reach receivers and users that may not read it. Thread-safe.
+ */
+final class CollectorStatus implements Recorder.Listener {
+  private static final Logger LOG = LoggerFactory.getLogger(Collector.class);
+
+  /** For how long an event is reported. */
+  private static final long STANDS_MS = 120_000;
+
+  private static final int VARIABLES_SHOWN = 20;
+  private static final int VARIABLES_LOGGED = 1_000;
+  private static final int TEXT_CHARS_MAX = 700;
+
+  private final MonotonicClock clock;
+  private final Map<Event, Occurrence> events = new EnumMap<>(Event.class);
+
+  /** By browse path. An entry stays until a value of the variable is stored. */
+  private final Map<String, String> rejectedValues = new HashMap<>();
+
+  private final RefusalLog logged;
+  private SortedMap<String, String> rejectedVariables = new TreeMap<>();
+  private CollectorSettings settings;
+  private Progress progress = Progress.NONE;
+  private boolean connected;
+  private Optional<String> failure = Optional.empty();
+  private Optional<String> stall = Optional.empty();
+
+  /** Why the open gap has begun; empty for the first one, in which nothing is lost. */
+  private Optional<String> interruption = Optional.empty();
+
+  private OptionalLong buffer = OptionalLong.empty();
+  private OptionalLong clockOffset = OptionalLong.empty();
+  private boolean undersized;
+  private int variables;
+  private long storedValues;
+  private long replacedValues;
+
+  private enum Event {
+    GAP(ProblemCode.COLLECTOR_GAP, "values may be missing, and a gap is recorded"),
+    OVERFLOW(ProblemCode.COLLECTOR_GAP, "a queue of the server has overflowed"),
+    REPLACED(
+        ProblemCode.COLLECTOR_CLOCK,
+        "values with the same timestamp replace each other. Set time = server"),
+    IMPLAUSIBLE(
+        ProblemCode.COLLECTOR_CLOCK,
+        "source timestamps are wrong by more than a minute, so those of the server are used");
+
+    final ProblemCode code;
+    final String text;
+
+    Event(ProblemCode code, String text) {
+      this.code = code;
+      this.text = text;
+    }
+  }
+
+  private record Occurrence(String detail, long atMs) {}
+
+  CollectorStatus(CollectorSettings settings, MonotonicClock clock) {
+    this.settings = settings;
+    this.clock = clock;
+    this.logged = new RefusalLog(clock);
+  }
+
+  synchronized void configured(CollectorSettings fresh) {
+    settings = fresh;
+  }
+
+  synchronized void connected() {
+    if (!connected) {
+      LOG.info("Collector {} receives from {}", settings.name(), settings.server().url());
+    }
+    connected = true;
+    failure = Optional.empty();
+  }
+
+  synchronized void disconnected(String cause) {
+    if (!failure.equals(Optional.of(cause)) && logged.isNews(cause)) {
+      warn(cause);
+    }
+    if (connected || (interruption.isPresent() && progress.phase() != Progress.Phase.ENDED)) {
+      interruption = Optional.of(cause);
+    }
+    connected = false;
+    failure = Optional.of(cause);
+  }
+
+  /** Reports why a write is being retried, or that it has ended. */
+  synchronized void stalled(Optional<String> cause) {
+    stall = cause;
+  }
+
+  synchronized void measured(long serverTime, long edgeTime) {
+    clockOffset =
+        edgeTime == Ticks.NONE ? OptionalLong.empty() : OptionalLong.of(serverTime - edgeTime);
+  }
+
+  synchronized void progressed(Progress latest) {
+    if (progress.equals(Progress.NONE)) {
+      interruption =
+          latest.generation() == 0
+              ? Optional.empty()
+              : Optional.of("the collector was not running");
+    } else if (!latest.gaps().last().equals(progress.gaps().last())) {
+      interruption.ifPresent(cause -> note(Event.GAP, cause));
+    }
+    if (!latest.gaps().isOpen() && latest.generation() > 0) {
+      interruption = Optional.of("messages were late, or the clock has jumped");
+    }
+    progress = latest;
+  }
+
+  synchronized void subscribed(Subscription subscription, SortedMap<String, String> rejected) {
+    rejected.entrySet().stream()
+        .filter(one -> !rejectedVariables.containsKey(one.getKey()))
+        .limit(VARIABLES_LOGGED)
+        .forEach(one -> warn(describe(one)));
+    rejectedVariables = rejected;
+    rejectedValues.keySet().retainAll(subscription.paths());
+    variables = subscription.items().size();
+    buffer = OptionalLong.of(Math.min(subscription.buffer(), subscription.timing().lifetime()));
+    undersized = subscription.buffer() < subscription.timing().publishing();
+  }
+
+  synchronized void rejectedValue(Variable variable, String cause) {
+    if (rejectedValues.put(variable.path(), cause) == null && logged.isNews(variable.path())) {
+      warn(variable.path() + ": " + cause);
+    }
+  }
+
+  synchronized void stored(Batch batch, Map<Variable, String> rejected) {
+    for (Batch.Sample sample : batch.samples()) {
+      if (sample.type() != null
+          && (rejected.isEmpty() || !rejected.containsKey(sample.variable()))) {
+        storedValues++;
+        rejectedValues.remove(sample.variable().path());
+      }
+    }
+    rejected.forEach(this::rejectedValue);
+  }
+
+  @Override
+  public synchronized void overflowed(Variable variable) {
+    note(Event.OVERFLOW, variable.path());
+  }
+
+  @Override
+  public synchronized void replaced(Variable variable) {
+    replacedValues++;
+    note(Event.REPLACED, variable.path());
+  }
+
+  @Override
+  public synchronized void implausible(Variable variable) {
+    note(Event.IMPLAUSIBLE, variable.path());
+  }
+
+  private void note(Event event, String detail) {
+    if (events.put(event, new Occurrence(detail, clock.nowMs())) == null) {
+      warn(event.text + " (" + detail + ")");
+    }
+  }
+
+  private void warn(String text) {
+    LOG.warn("Collector {}: {}", settings.name(), LogText.sanitize(text, TEXT_CHARS_MAX));
+  }
+
+  /** Returns the standing problems. */
+  synchronized List<Finding> findings() {
+    List<Finding> findings = new ArrayList<>(conditions());
+    standingEvents().keySet().forEach(event -> findings.add(new Finding(event.code, event.text)));
+    int rejected = rejectedVariables.size() + rejectedValues.size();
+    if (rejected > 0) {
+      findings.add(new Finding(ProblemCode.COLLECTOR_VARIABLES, "some variables are not stored"));
+    }
+    return findings.stream()
+        .map(one -> new Finding(one.code(), "collector " + settings.name() + ": " + one.text()))
+        .toList();
+  }
+
+  private List<Finding> conditions() {
+    List<Finding> findings = new ArrayList<>();
+    stall
+        .map(cause -> "the node cannot store the values")
+        .or(() -> failure)
+        .or(
+            () ->
+                Optional.of("it has no variables")
+                    .filter(text -> buffer.isPresent() && variables == 0))
+        .ifPresent(cause -> findings.add(new Finding(ProblemCode.COLLECTOR_DOWN, cause)));
+    if (undersized) {
+      findings.add(
+          new Finding(
+              ProblemCode.COLLECTOR_GAP, "the server cannot deliver all samples. Raise sampling"));
+    }
+    long offset = clockOffset.orElse(0);
+    if (Math.abs(offset) > ClockOffsets.TOLERANCE) {
+      boolean corrected = Math.abs(offset + progress.offsets().present()) <= ClockOffsets.TOLERANCE;
+      findings.add(
+          new Finding(
+              ProblemCode.COLLECTOR_CLOCK,
+              "the clock of the server is %s %s that of this node. Its timestamps are %s"
+                  .formatted(
+                      Durations.roughly(offset / Ticks.MS),
+                      offset > 0 ? "ahead of" : "behind",
+                      corrected ? "corrected" : "not corrected")));
+    }
+    return findings;
+  }
+
+  private Map<Event, Occurrence> standingEvents() {
+    events.values().removeIf(one -> clock.nowMs() - one.atMs >= STANDS_MS);
+    return events;
+  }
+
+  /** Returns the row of SHOW COLLECTORS. */
+  synchronized CollectorInfo info(int nodeId) {
+    SortedMap<String, String> rejected = new TreeMap<>(rejectedVariables);
+    rejected.putAll(rejectedValues);
+    var info =
+        new CollectorInfo(
+            settings.name(),
+            nodeId,
+            state(),
+            settings.server().url(),
+            settings.path(),
+            variables,
+            rejected.size(),
+            storedValues,
+            replacedValues,
+            cause(rejected));
+    buffer.ifPresent(ticks -> info.setBufferSeconds(ticks / Ticks.SECOND));
+    clockOffset.ifPresent(ticks -> info.setClockOffsetMs(ticks / Ticks.MS));
+    Gaps gaps = progress.gaps();
+    inMs(progress.confirmed()).ifPresent(info::setConfirmedAtMs);
+    inMs(gaps.isOpen() ? gaps.offlineFrom() : gaps.last().start()).ifPresent(info::setGapStartMs);
+    inMs(gaps.isOpen() ? Ticks.NONE : gaps.last().end()).ifPresent(info::setGapEndMs);
+    return info;
+  }
+
+  private String state() {
+    if (stall.isPresent()) {
+      return "STALLED";
+    }
+    if (!connected) {
+      return failure.isPresent() ? "DISCONNECTED" : "CONNECTING";
+    }
+    if (buffer.isPresent() && variables == 0) {
+      return "EMPTY";
+    }
+    return progress.gaps().isOpen() ? "RECOVERING" : "RUNNING";
+  }
+
+  private String cause(SortedMap<String, String> rejected) {
+    List<String> causes = new ArrayList<>();
+    conditions().forEach(finding -> causes.add(finding.text()));
+    stall.ifPresent(causes::add);
+    standingEvents().forEach((event, last) -> causes.add(event.text + " (" + last.detail + ")"));
+    rejected.entrySet().stream().limit(VARIABLES_SHOWN).forEach(one -> causes.add(describe(one)));
+    if (rejected.size() > VARIABLES_SHOWN) {
+      causes.add("node.log names further variables");
+    }
+    return causes.stream()
+        .map(text -> LogText.sanitize(text, TEXT_CHARS_MAX))
+        .collect(Collectors.joining("; "));
+  }
+
+  private static String describe(Map.Entry<String, String> rejection) {
+    return rejection.getKey() + ": " + rejection.getValue();
+  }
+
+  private static OptionalLong inMs(long time) {
+    return time == Ticks.NONE
+        ? OptionalLong.empty()
+        : OptionalLong.of(Math.floorDiv(time, Ticks.MS));
+  }
+}

@@ -1,0 +1,35 @@
+package io.sluice.datanode.collector.config;
+
+import io.sluice.common.path.PathPattern;
+
+/**
+ * One section of opcua.conf.
+ *
+ * @param path below which the series are stored
+ * @param deadband 0 for none
+ */
+public record CollectorSettings(
+    String name,
+    ServerAccess server,
+    NodePatterns nodes,
+    String path,
+    long samplingMs,
+    double deadband,
+    boolean usesSourceTime,
+    boolean correctsClock) {
+
+  public CollectorSettings withNodes(NodePatterns others) {
+    return new CollectorSettings(
+        name, server, others, path, samplingMs, deadband, usesSourceTime, correctsClock);
+  }
+
+  /** Returns all series that the collector can write. */
+  public PathPattern series() {
+    return PathPattern.parse(path).child("**");
+  }
+
+  /** Returns the settings that only a new subscription can change. */
+  public String terms() {
+    return "sampling=" + samplingMs + " deadband=" + deadband;
+  }
+}

@@ -1,0 +1,156 @@
+package io.sluice.datanode.collector.config;
+
+import io.sluice.common.status.StatusException;
+import io.sluice.datanode.statement.schema.LegalPath;
+import java.net.URL;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Checks the settings of one collector. It reports a mistake as an {@link
+ * IllegalArgumentException}.
+ */
+public final class SectionBuilder {
+  static final String NODES = "nodes";
+
+  private static final Pattern NAME = Pattern.compile("[\\w-]{1,64}");
+  private static final Pattern URL =
+      Pattern.compile(
+          "opc\\.tcp://([\\w.-]{1,253}|\\[[\\p{XDigit}:.]+])(?::(\\d{1,5}))?(/\\S{0,500})?");
+  private static final Pattern FINGERPRINT = Pattern.compile("sha256(\\p{XDigit}{64})");
+  private static final Pattern DURATION = Pattern.compile("(\\d{1,7}) ?(ms|s|m|h)");
+  private static final Pattern NUMBER = Pattern.compile("\\d{1,18}(\\.\\d{1,18})?");
+  private static final Map<String, Long> UNITS =
+      Map.of("ms", 1L, "s", 1_000L, "m", 60_000L, "h", 3_600_000L);
+  private static final long SAMPLING_MS_MIN = 10;
+  private static final int PORT_MAX = 65_535;
+  private static final int PATH_CHARS_MAX = 255;
+
+  private final String name;
+  private final Set<String> given = new HashSet<>();
+  private final List<String> nodes = new ArrayList<>();
+  private String url = "";
+  private boolean encrypted = true;
+  private String certificate = "";
+  private String user = "";
+  private String passwordFile = "";
+  private String path = "";
+  private long samplingMs = 1_000;
+  private double deadband;
+  private boolean usesSourceTime = true;
+  private boolean correctsClock = true;
+
+  public SectionBuilder(String name) {
+    require(
+        NAME.matcher(name).matches(),
+        "the name of a collector has up to 64 letters, digits, _ and -");
+    this.name = name;
+  }
+
+  public void set(String key, String value) {
+    try {
+      require(given.add(key) || key.equals(NODES), "it is set twice");
+      require(!value.isEmpty(), "the value is missing");
+      switch (key) {
+        case "url" -> url = url(value);
+        case "security" -> encrypted = isFirst(value, "encrypt", "none");
+        case "server_certificate" -> certificate = fingerprint(value);
+        case "user" -> user = value;
+        case "password_file" -> passwordFile = value;
+        case NODES -> {
+          require(
+              !NodePatterns.parse(List.of(value)).equals(NodePatterns.NONE), "it has no pattern");
+          nodes.add(value);
+        }
+        case "path" -> path = path(value);
+        case "sampling" -> samplingMs = durationMs(value);
+        case "deadband" -> {
+          require(NUMBER.matcher(value).matches(), "it must be a number such as 0.5");
+          deadband = Double.parseDouble(value);
+        }
+        case "time" -> usesSourceTime = isFirst(value, "source", "server");
+        case "clock" -> correctsClock = isFirst(value, "edge", "server");
+        default ->
+            throw new IllegalArgumentException(
+                "unknown setting. Use url, security, server_certificate, user, password_file, nodes, path, sampling, deadband, time or clock");
+      }
+    } catch (IllegalArgumentException | StatusException e) {
+      throw new IllegalArgumentException(key + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Throws if a setting is missing. One with a wrong value counts as present. */
+  void requireComplete() {
+    for (String key : List.of("url", NODES, "path")) {
+      require(given.contains(key), "[" + name + "] needs the setting " + key);
+    }
+    require(
+        !encrypted || given.contains("server_certificate"),
+        "[" + name + "] needs the setting server_certificate, which sluice opcua browse prints");
+  }
+
+  public CollectorSettings build() {
+    require(
+        given.contains("user") == given.contains("password_file"),
+        "user and password_file must be set together");
+    return new CollectorSettings(
+        name,
+        new ServerAccess(url, encrypted, certificate, user, passwordFile),
+        NodePatterns.parse(nodes),
+        path,
+        samplingMs,
+        deadband,
+        usesSourceTime,
+        correctsClock);
+  }
+
+  /** The message omits the value, which may contain a password. */
+  private static String url(String value) {
+    Matcher parts = URL.matcher(value);
+    require(
+        parts.matches() && (parts.group(2) == null || Integer.parseInt(parts.group(2)) <= PORT_MAX),
+        "it must have the form opc.tcp://HOST:PORT, with an optional path");
+    return value;
+  }
+
+  private static String fingerprint(String value) {
+    Matcher parts = FINGERPRINT.matcher(value.toLowerCase(Locale.ROOT).replace(":", ""));
+    require(parts.matches(), "it must be sha256: and 64 hexadecimal digits");
+    return "sha256:" + parts.group(1);
+  }
+
+  private static String path(String value) throws StatusException {
+    require(
+        value.startsWith("root.") && value.length() <= PATH_CHARS_MAX,
+        "it must be a path such as root.plant.press, of at most " + PATH_CHARS_MAX + " characters");
+    return LegalPath.of(value);
+  }
+
+  private static long durationMs(String value) {
+    Matcher parts = DURATION.matcher(value);
+    long ms = parts.matches() ? Long.parseLong(parts.group(1)) * UNITS.get(parts.group(2)) : 0;
+    require(
+        ms >= SAMPLING_MS_MIN && ms <= UNITS.get("h"),
+        "'" + value + "' is not a duration from 10ms to 1h, such as 250ms, 1s or 5m");
+    return ms;
+  }
+
+  private static boolean isFirst(String value, String first, String second) {
+    require(
+        value.equalsIgnoreCase(first) || value.equalsIgnoreCase(second),
+        "'%s' is neither %s nor %s".formatted(value, first, second));
+    return value.equalsIgnoreCase(first);
+  }
+
+  private static void require(boolean condition, String mistake) {
+    if (!condition) {
+      throw new IllegalArgumentException(mistake);
+    }
+  }
+}

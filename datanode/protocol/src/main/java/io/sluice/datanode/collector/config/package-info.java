@@ -1,0 +1,2 @@
+/** The syntax of opcua.conf. */
+package io.sluice.datanode.collector.config;

@@ -1,0 +1,35 @@
+package io.sluice.datanode.collector.core;
+
+/**
+ * How far a collector has stored its subscription.
+ *
+ * @param generation of the subscription
+ * @param sequence the number of the last stored message; 0 for none
+ * @param confirmed what the server had sampled by then is stored or lies in a gap
+ * @param roundStart the time of the first message after the last complete one, or {@link
+ *     Ticks#NONE}
+ * @param delay how much older than {@code confirmed} the timestamp of a later value can be
+ */
+public record Progress(
+    long generation,
+    Phase phase,
+    long sequence,
+    long confirmed,
+    long roundStart,
+    long delay,
+    ClockOffsets offsets,
+    Gaps gaps) {
+  public static final Progress NONE =
+      new Progress(0, Phase.ENDED, 0, Ticks.NONE, Ticks.NONE, 0, ClockOffsets.NONE, Gaps.NONE);
+
+  /** The names are stored. */
+  public enum Phase {
+    INTACT,
+    /**
+     * A message is lost, so the last value of any variable can be outdated. The subscription is
+     * replaced when its queues are empty.
+     */
+    DRAINING,
+    ENDED
+  }
+}

@@ -1,0 +1,270 @@
+package io.sluice.datanode.collector.core;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Turns the messages of a subscription into samples and gaps, so that every value that the server
+ * has sampled is stored or lies in a recorded gap.
+ *
+ * <p>A server sends its values in rounds of one or more messages. The end of a round confirms the
+ * time of its start. The caller makes the results durable in this order: the subscription, the
+ * batch, the progress, and the marks of the gaps. After a failure, it begins again with what it has
+ * saved.
+ */
+public final class Recorder {
+  /** The clocks within one server differ by less than this. */
+  private static final long JITTER = Ticks.SECOND / 2;
+
+  /** A clock that goes back further was wrong before, and does not reach the stored points soon. */
+  private static final long OVERLAP_MAX = 2 * 3_600 * Ticks.SECOND;
+
+  private final Options options;
+  private final Samples samples;
+
+  /** Null before the first one. */
+  private Subscription subscription;
+
+  private long buffer;
+  private long samplingDelay;
+  private long generation;
+  private Progress.Phase phase;
+  private long sequence;
+  private long confirmed;
+  private long roundStart;
+  private long delay;
+  private ClockOffsets offsets;
+  private Gaps gaps;
+  private long now = Ticks.NONE;
+
+  /** The rules for timestamps. {@code step} is the distance of two adjacent ones. */
+  public record Options(boolean usesSourceTime, boolean correctsClock, long step) {}
+
+  /** Learns what an operator should know. */
+  public interface Listener {
+    void overflowed(Variable variable);
+
+    void replaced(Variable variable);
+
+    void implausible(Variable variable);
+  }
+
+  public Recorder(
+      Progress saved, Optional<Subscription> granted, Options options, Listener listener) {
+    this.options = options;
+    samples = new Samples(options, listener);
+    granted.ifPresent(this::change);
+    generation = Math.max(saved.generation(), granted.map(Subscription::generation).orElse(0L));
+    phase =
+        granted.filter(one -> one.generation() == saved.generation()).isPresent()
+            ? saved.phase()
+            : Progress.Phase.ENDED;
+    sequence = saved.sequence();
+    confirmed = saved.confirmed();
+    roundStart = saved.roundStart();
+    delay = saved.delay();
+    offsets = options.correctsClock() ? saved.offsets() : ClockOffsets.NONE;
+    gaps = saved.gaps();
+  }
+
+  public Progress progress() {
+    return new Progress(generation, phase, sequence, confirmed, roundStart, delay, offsets, gaps);
+  }
+
+  public Optional<Subscription> subscription() {
+    return Optional.ofNullable(subscription);
+  }
+
+  /** Returns the corrected time of the latest measurement or message. */
+  public long now() {
+    return now;
+  }
+
+  /** Returns the time before which no further value is expected. */
+  public long settled() {
+    return confirmed - Math.max(delay, samplingDelay);
+  }
+
+  public long nextNumber() {
+    return Notification.plus(sequence, 1);
+  }
+
+  /** Returns whether the saved subscription can still exist on a server. */
+  public boolean canResume(Subscription.Host host) {
+    return phase != Progress.Phase.ENDED && host.continues(subscription.host());
+  }
+
+  /** Returns whether the clocks must be compared before a new message is accepted. */
+  public boolean needsMeasurement(Notification message) {
+    long published = message.publishTime() + offsets.present();
+    return published < latest() - JITTER || Math.abs(published - now) > ClockOffsets.TOLERANCE / 2;
+  }
+
+  public boolean changesOffset(long serverTime, long edgeTime) {
+    return options.correctsClock()
+        && !offsets.measured(serverTime, edgeTime, latest()).equals(offsets);
+  }
+
+  /** Applies a simultaneous reading of both clocks. That of the edge is NONE if it is not set. */
+  public void measure(long serverTime, long edgeTime) {
+    if (options.correctsClock()) {
+      offsets = offsets.measured(serverTime, edgeTime, latest());
+    }
+    now = serverTime + offsets.present();
+    long overlap = latest() - now;
+    if (overlap > JITTER) {
+      // New points can now replace stored ones, so the repeated time is a gap.
+      gaps =
+          gaps.extendBackTo(
+              now - delay - (subscription == null ? 0 : subscription.timing().keepAlive()));
+      gaps = overlap > OVERLAP_MAX ? gaps.endingAt(now) : gaps.extendTo(latest() + delay);
+      confirmed = now;
+      roundStart = Ticks.NONE;
+      samples.retain(Set.of());
+    }
+  }
+
+  private long latest() {
+    return Math.max(confirmed, roundStart);
+  }
+
+  /**
+   * Records that messages no longer arrive. Without a history, the gap begins at the edge's time.
+   */
+  public void interrupt(long edgeTime) {
+    if (confirmed != Ticks.NONE) {
+      gaps = gaps.open(settled());
+    } else if (edgeTime != Ticks.NONE) {
+      gaps = gaps.open(edgeTime);
+    }
+  }
+
+  /** Gives up the subscription, and the values that the server has queued for it. */
+  public void abandon() {
+    interrupt(Ticks.NONE);
+    phase = Progress.Phase.ENDED;
+  }
+
+  /**
+   * Begins a subscription whose items were created between {@code since} and the last measurement.
+   */
+  public void begin(Subscription created, long since) {
+    abandon();
+    samples.retain(Set.of());
+    change(created);
+    generation = created.generation();
+    phase = Progress.Phase.INTACT;
+    sequence = 0;
+    confirmed = Math.min(since, now);
+    roundStart = Ticks.NONE;
+    delay = samplingDelay;
+    gaps = gaps.extendBackTo(confirmed).extendTo(now);
+  }
+
+  /** Applies a change of the items or of the timing. */
+  public void change(Subscription changed) {
+    subscription = changed;
+    buffer = changed.buffer();
+    samplingDelay = changed.samplingDelay();
+    samples.retain(changed.items().keySet());
+  }
+
+  /** Records that the server no longer has the next message. */
+  public void skip() {
+    interrupt(Ticks.NONE);
+    phase = phase == Progress.Phase.INTACT ? Progress.Phase.DRAINING : phase;
+    sequence = nextNumber();
+  }
+
+  /** Adds the next message to a batch. */
+  public void accept(Notification message, Batch batch) {
+    long published = publishTime(message);
+    now = Math.max(now, published);
+    if (roundStart == Ticks.NONE) {
+      beginRound(published);
+    }
+    if (message.kind() != Notification.Kind.KEEP_ALIVE) {
+      sequence = message.number();
+      addReadings(message, published, batch);
+    }
+    switch (message.kind()) {
+      case KEEP_ALIVE, COMPLETE -> endRound();
+      case FINAL -> abandon();
+      case PARTIAL, REPEATED -> {}
+    }
+  }
+
+  private long publishTime(Notification message) {
+    long expected = message.kind() == Notification.Kind.REPEATED ? confirmed : now;
+    long corrected =
+        offsets.correct(
+            message.publishTime(), confirmed - JITTER, now + ClockOffsets.TOLERANCE, expected);
+    return Math.max(confirmed, corrected == Ticks.NONE ? expected : corrected);
+  }
+
+  /** A queue of one has no overflow flag, so a pause that is longer than the queues is a gap. */
+  private void beginRound(long published) {
+    roundStart = published;
+    if (published - confirmed > Math.max(buffer, subscription.timing().keepAlive() * 3 / 2)) {
+      gaps = gaps.open(settled()).extendTo(published - Math.max(0, buffer - samplingDelay));
+    }
+  }
+
+  private void endRound() {
+    confirmed = roundStart;
+    roundStart = Ticks.NONE;
+    offsets = offsets.confirmed(confirmed);
+    if (phase != Progress.Phase.INTACT) {
+      abandon();
+    } else if (subscription.items().isEmpty()) {
+      gaps = gaps.open(confirmed).extendTo(confirmed);
+    } else {
+      gaps = gaps.confirm(confirmed);
+    }
+  }
+
+  private void addReadings(Notification message, long published, Batch batch) {
+    // The server keeps an item with an unknown handle if a crash has followed its creation.
+    List<Reading> known =
+        message.readings().stream()
+            .filter(one -> subscription.items().containsKey(one.handle()))
+            .toList();
+    known.forEach(samples::count);
+    var window = new Samples.Window(confirmed - samplingDelay, now, published, offsets);
+    Map<Integer, Subscription.Item> changed = new HashMap<>();
+    long lag = 0;
+    for (Reading reading : known) {
+      Subscription.Item item = subscription.items().get(reading.handle());
+      boolean initial =
+          (item.firstMessage() == 0 || item.firstMessage() == message.number())
+              && samples.isFirstInMessage(reading);
+      long time = samples.add(reading, item, initial, window, batch);
+      if (item.firstMessage() == 0) {
+        changed.putIfAbsent(reading.handle(), item.beginningIn(message.number()));
+      }
+      if (reading.defect() == Reading.Defect.REMOVED) {
+        changed.put(reading.handle(), changed.getOrDefault(reading.handle(), item).orphaned());
+      }
+      // The clock of a source can differ from that of its server.
+      if (!initial) {
+        lag = Math.max(lag, confirmed - time);
+      } else if (gaps.isOpen()) {
+        gaps = gaps.extendTo(Math.min(time, now + ClockOffsets.TOLERANCE));
+      }
+    }
+    // It falls slowly, because a message need not have the slowest source.
+    delay = Math.max(samplingDelay + Math.min(lag, ClockOffsets.TOLERANCE), delay - 10 * Ticks.MS);
+    if (!changed.isEmpty()) {
+      subscription.items().forEach(changed::putIfAbsent);
+      subscription = subscription.with(changed, subscription.missing());
+    }
+  }
+
+  /** Records that the marks of the saved progress are durable. */
+  public void marksWritten() {
+    gaps = gaps.written();
+  }
+}

@@ -1,0 +1,194 @@
+package io.sluice.datanode.collector.state;
+
+import io.sluice.common.file.DurableFiles;
+import io.sluice.common.file.FileTrouble;
+import io.sluice.datanode.collector.core.Progress;
+import io.sluice.datanode.collector.core.Subscription;
+import io.sluice.datanode.collector.port.StateStore;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInput;
+import java.io.DataInputStream;
+import java.io.DataOutput;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the state of one collector in a directory. The progress changes every second, so it
+ * alternates between two blocks of one file. That costs one write, and works on a full disk. Not
+ * thread-safe.
+ */
+public final class StateFiles implements StateStore {
+  private static final Logger LOG = LoggerFactory.getLogger(StateFiles.class);
+  private static final int VERSION = 1;
+  private static final int HEADER_BYTES = 2 * Integer.BYTES;
+  private static final int BLOCK_BYTES = 4_096;
+
+  private final Path progressFile;
+  private final Path subscriptionFile;
+  private Block latest;
+  private Optional<Subscription> subscription;
+  private boolean allocated;
+
+  private record Block(long serial, Progress progress, String ticket) {}
+
+  @FunctionalInterface
+  private interface Encoder {
+    void write(DataOutput out) throws IOException;
+  }
+
+  @FunctionalInterface
+  private interface Decoder<T> {
+    T read(DataInput in) throws IOException;
+  }
+
+  /** Reads the files. Damaged ones count as missing, which leads to a new subscription. */
+  public StateFiles(Path directory) {
+    progressFile = directory.resolve("progress");
+    subscriptionFile = directory.resolve("subscription");
+    byte[] blocks = read(progressFile);
+    allocated = blocks.length == 2 * BLOCK_BYTES;
+    latest =
+        Stream.of(0, BLOCK_BYTES)
+            .flatMap(
+                offset ->
+                    decode(
+                        blocks,
+                        offset,
+                        in -> new Block(in.readLong(), StateCodec.readProgress(in), in.readUTF()))
+                        .stream())
+            .max(Comparator.comparingLong(Block::serial))
+            .orElse(new Block(0, Progress.NONE, ""));
+    subscription = decode(read(subscriptionFile), 0, StateCodec::readSubscription);
+    if ((latest.serial == 0 && blocks.length > 0)
+        || (subscription.isEmpty() && Files.exists(subscriptionFile))) {
+      LOG.warn(
+          "A file in {} is damaged, so the collector subscribes again and records a gap",
+          directory);
+    }
+  }
+
+  @Override
+  public Progress progress() {
+    return latest.progress;
+  }
+
+  @Override
+  public Optional<Subscription> subscription() {
+    return subscription;
+  }
+
+  @Override
+  public String ticket() {
+    return latest.ticket;
+  }
+
+  @Override
+  public void save(Progress progress) throws IOException {
+    write(new Block(latest.serial + 1, progress, latest.ticket));
+  }
+
+  @Override
+  public void save(Subscription changed) throws IOException {
+    createDirectory();
+    DurableFiles.replace(subscriptionFile, encode(out -> StateCodec.write(out, changed)));
+    subscription = Optional.of(changed);
+  }
+
+  /** A ticket that does not fit is dropped, so its session is not resumed. */
+  @Override
+  public void saveTicket(String ticket) throws IOException {
+    write(
+        new Block(
+            latest.serial + 1, latest.progress, ticket.length() <= BLOCK_BYTES / 2 ? ticket : ""));
+  }
+
+  private void write(Block block) throws IOException {
+    ByteBuffer bytes =
+        ByteBuffer.allocate(BLOCK_BYTES)
+            .put(
+                0,
+                encode(
+                    out -> {
+                      out.writeLong(block.serial);
+                      StateCodec.write(out, block.progress);
+                      out.writeUTF(block.ticket);
+                    }));
+    if (allocated && Files.exists(progressFile)) {
+      try (FileChannel file = FileChannel.open(progressFile, StandardOpenOption.WRITE)) {
+        while (bytes.hasRemaining()) {
+          file.write(bytes, block.serial % 2 * BLOCK_BYTES + bytes.position());
+        }
+        file.force(false);
+      }
+    } else {
+      createDirectory();
+      DurableFiles.replace(
+          progressFile,
+          ByteBuffer.allocate(2 * BLOCK_BYTES).put(bytes.array()).put(bytes.array()).array());
+      allocated = true;
+    }
+    latest = block;
+  }
+
+  private void createDirectory() throws IOException {
+    Path directory = progressFile.getParent();
+    if (!Files.exists(progressFile)) {
+      DurableFiles.makePrivate(directory);
+      DurableFiles.syncFolder(directory.getParent());
+      DurableFiles.syncFolder(directory.getParent().getParent());
+    }
+  }
+
+  private static byte[] read(Path file) {
+    try {
+      return Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
+    } catch (IOException e) {
+      LOG.warn("Cannot read the state of a collector: {}", FileTrouble.textOf(e));
+      return new byte[0];
+    }
+  }
+
+  private static byte[] encode(Encoder encoder) throws IOException {
+    var buffer = new ByteArrayOutputStream();
+    buffer.write(new byte[HEADER_BYTES]);
+    buffer.write(VERSION);
+    encoder.write(new DataOutputStream(buffer));
+    byte[] bytes = buffer.toByteArray();
+    int length = bytes.length - HEADER_BYTES;
+    ByteBuffer.wrap(bytes).putInt(length).putInt(checksum(bytes, HEADER_BYTES, length));
+    return bytes;
+  }
+
+  private static <T> Optional<T> decode(byte[] bytes, int offset, Decoder<T> decoder) {
+    int start = offset + HEADER_BYTES;
+    try (var in = new DataInputStream(new ByteArrayInputStream(bytes, offset, bytes.length))) {
+      int length = in.readInt();
+      boolean intact =
+          length > 0
+              && length <= bytes.length - start
+              && in.readInt() == checksum(bytes, start, length)
+              && in.readByte() == VERSION;
+      return intact ? Optional.of(decoder.read(in)) : Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static int checksum(byte[] bytes, int offset, int length) {
+    var crc = new CRC32C();
+    crc.update(bytes, offset, length);
+    return (int) crc.getValue();
+  }
+}

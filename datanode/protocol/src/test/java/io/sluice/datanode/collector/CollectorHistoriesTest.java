@@ -1,0 +1,151 @@
+package io.sluice.datanode.collector;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.common.problem.Finding;
+import io.sluice.common.problem.ProblemCode;
+import io.sluice.datanode.collector.core.Notification;
+import io.sluice.datanode.collector.core.Ticks;
+import io.sluice.datanode.ingest.Quality;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Histories whose timestamps and reports are known exactly. */
+class CollectorHistoriesTest {
+  private static final long HOUR_MS = 3_600_000;
+
+  private SimulatedPlant plant;
+  private long startMs;
+
+  private void start(FakePlc.Traits traits, String... lines) throws Exception {
+    plant = new SimulatedPlant(traits, lines);
+    plant.run(10);
+    startMs = plant.plc.nowMs;
+  }
+
+  private void assertTrueTimes() {
+    assertThat(plant.plc.changes)
+        .filteredOn(one -> one.atMs() >= startMs && one.atMs() < plant.plc.nowMs - 5_000)
+        .isNotEmpty()
+        .allMatch(one -> Objects.equals(plant.points(one.variable()).get(one.atMs()), one.value()));
+  }
+
+  private String cause() {
+    return plant.status.info(1).getCause();
+  }
+
+  @Test
+  void anOldInitialValueIsStoredAtTheStartAndNoProblemIsReported() throws Exception {
+    start(FakePlc.Traits.CAPABLE);
+    assertThat(plant.points("constant").firstKey()).isBetween(plant.plc.startMs, startMs);
+    assertThat(plant.status.findings()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {-HOUR_MS, HOUR_MS, -90_000, 90_000, -1_700_000_000_000L})
+  void aJumpOfTheServersClockIsCorrectedAlsoWithinABacklog(long errorMs) throws Exception {
+    start(FakePlc.Traits.CAPABLE);
+    plant.plc.clockErrorMs = errorMs;
+    plant.run(100);
+    assertThat(cause()).contains("timestamps are corrected");
+    plant.plc.pass(20_000);
+    plant.plc.clockErrorMs = 0;
+    plant.restartEdge(20_000);
+    plant.run(30);
+    assertTrueTimes();
+    assertThat(cause()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {-HOUR_MS, -1_800_000_000_000L})
+  void anEdgeThatStartsInThePastCorrectsNothing(long errorMs) throws Exception {
+    start(FakePlc.Traits.CAPABLE);
+    plant.edgeErrorMs = errorMs;
+    plant.restartEdge(10_000);
+    plant.run(4_000);
+    assertTrueTimes();
+  }
+
+  @Test
+  void timeThatAnUncorrectedClockRepeatsIsAGap() throws Exception {
+    start(FakePlc.Traits.CAPABLE, "clock = server");
+    plant.run(200);
+    plant.plc.clockErrorMs = -100_000;
+    plant.run(200);
+    assertThat(plant.missing(startMs, plant.plc.nowMs - 5_000))
+        .isNotEmpty()
+        .allMatch(plant::isInGap);
+    assertThat(plant.points("fast").lastKey()).isLessThan(plant.plc.nowMs - 99_000);
+    assertThat(plant.status.info(1).getState()).isEqualTo("RUNNING");
+  }
+
+  @Test
+  void ofValuesWithOneTimestampTheLaterWinsAndIsCounted() throws Exception {
+    start(FakePlc.Traits.CAPABLE);
+    for (long value : List.of(-2L, -3L, -4L)) {
+      plant.plc.variables.put(
+          "constant", new FakePlc.Change("constant", value, 0, startMs * Ticks.MS));
+      plant.run(3);
+    }
+    assertThat(plant.points("constant").values()).containsExactly(-1L, -4L);
+    assertThat(plant.status.info(1).getReplacedValues()).isEqualTo(2);
+    assertThat(cause()).contains("time = server", "Objects/constant");
+  }
+
+  @Test
+  void anOverflowIsMarkedJustAfterThePreviousPoint() throws Exception {
+    start(new FakePlc.Traits(30, 7, true, true, true, true));
+    plant.restartEdge(60_000);
+    plant.run(10);
+    long firstMissingMs = plant.missing(startMs, plant.plc.nowMs).get(0).atMs();
+    assertThat(plant.points("fast@quality")).containsEntry(firstMissingMs - 999, Quality.STALE);
+    assertThat(plant.points("slow@quality")).doesNotContainValue(Quality.STALE);
+    assertThat(plant.status.findings())
+        .extracting(Finding::code)
+        .containsOnly(ProblemCode.COLLECTOR_GAP);
+  }
+
+  @Test
+  void aQueueOfOneLosesNothingWithoutAStall() throws Exception {
+    start(new FakePlc.Traits(1, 1_000, false, false, false, false));
+    plant.run(100);
+    assertTrueTimes();
+    assertThat(plant.points(Quality.ONLINE).values()).containsExactly(false, true);
+  }
+
+  @Test
+  void aServerThatStaysAwayIsOffline() throws Exception {
+    start(FakePlc.Traits.CAPABLE);
+    plant.cutLink(HOUR_MS);
+    plant.run(30);
+    assertThat(plant.missing(startMs - 5_000, plant.plc.nowMs))
+        .isNotEmpty()
+        .allMatch(plant::isInGap);
+    assertThat(plant.status.findings())
+        .containsExactly(new Finding(ProblemCode.COLLECTOR_DOWN, "collector plc: unreachable"));
+  }
+
+  @Test
+  void aRestoredEdgeMarksOnlyItsStartAsMissing() throws Exception {
+    start(FakePlc.Traits.CAPABLE);
+    plant.restoreEdge(HOUR_MS);
+    plant.run(10);
+    assertThat(plant.points(Quality.ONLINE).ceilingEntry(startMs - 5_000))
+        .isEqualTo(Map.entry(startMs + HOUR_MS, false));
+    assertThat(plant.points(CollectedSeries.SEQUENCE).lowerKey(startMs + HOUR_MS))
+        .isBetween(startMs - 3_000, startMs);
+  }
+
+  @Test
+  void sequenceNumbersStartAgainAtOne() {
+    assertThat(Notification.plus(0xFFFF_FFFFL, 1)).isOne();
+    assertThat(
+            new Notification(2, Notification.Kind.COMPLETE, 0, List.of())
+                .distanceFrom(0xFFFF_FFFFL))
+        .isEqualTo(2);
+  }
+}

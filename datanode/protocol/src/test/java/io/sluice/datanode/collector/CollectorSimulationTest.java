@@ -1,0 +1,125 @@
+package io.sluice.datanode.collector;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.datanode.ingest.Quality;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Random histories in which a fault can strike before any request, answer or write. */
+@Tag("input")
+@Tag("essential")
+class CollectorSimulationTest {
+  private static final int SEEDS =
+      Integer.getInteger("seeds", Boolean.getBoolean("sluice.full") ? 3_000 : 300);
+
+  @Test
+  void everyValueIsStoredOrLiesInAGap() throws Exception {
+    for (int seed = 0; seed < SEEDS; seed++) {
+      var random = new SplittableRandom(seed);
+      var plant =
+          new SimulatedPlant(
+              new FakePlc.Traits(
+                  List.of(1, 5, 30, 600).get(random.nextInt(4)),
+                  random.nextBoolean() ? 3 : 1_000,
+                  random.nextBoolean(),
+                  random.nextBoolean(),
+                  random.nextBoolean(),
+                  random.nextBoolean()));
+      long startMs = run(plant, random, () -> anyFault(plant, random));
+      String history = "seed " + seed + " with " + plant.plc.traits;
+
+      assertThat(plant.missing(startMs, plant.plc.nowMs - 5_000))
+          .as(history)
+          .filteredOn(change -> !plant.isInGap(change))
+          .isEmpty();
+      assertThat(plant.missing(plant.plc.nowMs - 30_000, plant.plc.nowMs - 5_000))
+          .as(history)
+          .isEmpty();
+      assertThat(plant.points(Quality.ONLINE).lastEntry().getValue()).as(history).isEqualTo(true);
+    }
+  }
+
+  @Test
+  void aCapableServerBridgesShortOutagesExactly() throws Exception {
+    for (int seed = 0; seed < SEEDS; seed++) {
+      var random = new SplittableRandom(seed);
+      var plant = new SimulatedPlant(FakePlc.Traits.CAPABLE);
+      long startMs = run(plant, random, () -> outage(plant, random, random.nextInt(20_000)));
+      long endMs = plant.plc.nowMs - 5_000;
+
+      assertThat(plant.points(Quality.ONLINE).tailMap(startMs - 5_000))
+          .as("seed " + seed)
+          .doesNotContainValue(false);
+      assertThat(plant.points("constant")).as("seed " + seed).hasSize(1);
+      assertThat(plant.points("fast").subMap(startMs, endMs))
+          .as("seed " + seed)
+          .isEqualTo(
+              plant.plc.changes.stream()
+                  .filter(
+                      one ->
+                          one.variable().equals("fast")
+                              && one.atMs() >= startMs
+                              && one.atMs() < endMs)
+                  .collect(Collectors.toMap(FakePlc.Change::atMs, FakePlc.Change::value)));
+    }
+  }
+
+  /** Runs a history that ends calmly, and returns when its faults began. */
+  private static long run(SimulatedPlant plant, SplittableRandom random, Runnable fault) {
+    plant.run(10);
+    long startMs = plant.plc.nowMs;
+    int odds = random.nextInt(15, 200);
+    plant.fate =
+        () -> {
+          if (random.nextInt(odds) == 0) {
+            fault.run();
+          }
+        };
+    plant.run(400);
+    plant.fate = () -> {};
+
+    plant.linkDownUntilMs = 0;
+    plant.run(150);
+    return startMs;
+  }
+
+  private static void outage(SimulatedPlant plant, SplittableRandom random, long durationMs) {
+    switch (random.nextInt(3)) {
+      case 0 -> throw new SimulatedPlant.PowerCut(durationMs);
+      case 1 -> plant.cutLink(durationMs);
+      default -> plant.plc.pass(durationMs);
+    }
+  }
+
+  private static void anyFault(SimulatedPlant plant, SplittableRandom random) {
+    FakePlc plc = plant.plc;
+    switch (random.nextInt(14)) {
+      case 0 -> plc.restart();
+      case 1 ->
+          plc.sessions.values().stream()
+              .filter(one -> one.feed != null)
+              .forEach(one -> one.feed.frozen = true);
+      case 2 -> {
+        if (plc.variables.containsKey("optional")) {
+          // Only a value that lasts for a sampling interval is promised.
+          plc.changes.replaceAll(
+              one ->
+                  one.equals(plc.variables.get("optional"))
+                      ? new FakePlc.Change("optional", one.value(), 0, 0)
+                      : one);
+          plc.variables.remove("optional");
+        } else {
+          plc.pass(1_000 - plc.nowMs % 1_000);
+          plc.change("optional");
+        }
+      }
+      case 3 -> plc.clockErrorMs = random.nextInt(-1, 2) * 3_600_000L;
+      case 4 -> outage(plant, random, random.nextInt(700_000));
+      default -> outage(plant, random, random.nextInt(15_000));
+    }
+  }
+}

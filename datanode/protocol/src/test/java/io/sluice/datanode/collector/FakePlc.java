@@ -1,0 +1,214 @@
+package io.sluice.datanode.collector;
+
+import io.sluice.datanode.collector.core.Notification;
+import io.sluice.datanode.collector.core.Reading;
+import io.sluice.datanode.collector.core.Subscription;
+import io.sluice.datanode.collector.core.Ticks;
+import io.sluice.datanode.ingest.Quality;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.apache.tsfile.enums.TSDataType;
+
+/**
+ * An OPC UA server in virtual time, with the shortcomings that real ones have. Every change of a
+ * variable has a new value.
+ */
+final class FakePlc {
+  static final long STEP_MS = 250;
+
+  final Traits traits;
+  final List<Change> changes = new ArrayList<>();
+
+  /** The last change of each variable that exists. */
+  final Map<String, Change> variables = new TreeMap<>();
+
+  final Map<String, Session> sessions = new HashMap<>();
+  long nowMs = 1_800_000_000_000L;
+  long clockErrorMs;
+  long startMs = nowMs;
+  int namespace = 1;
+  long subscriptionIds;
+  long tickets;
+
+  /** What the server can do. */
+  record Traits(
+      int queueSize,
+      int valuesPerMessage,
+      boolean flagsOverflow,
+      boolean republishes,
+      boolean transfers,
+      boolean datesRepeats) {
+    static final Traits CAPABLE = new Traits(600, 7, true, true, true, true);
+  }
+
+  /** A value, with the true time and the server's time of its appearance. */
+  record Change(String variable, long value, long atMs, long sourceTime) {}
+
+  /** A session. Its feed is null unless it has a subscription. */
+  static final class Session {
+    Feed feed;
+    int requests;
+    Deque<Notification> wire = new ArrayDeque<>();
+  }
+
+  /** A monitored item. */
+  static final class Item {
+    final Deque<Change> queue = new ArrayDeque<>();
+    String variable;
+    Change sampled;
+    boolean overflow;
+    boolean removed;
+  }
+
+  /** A subscription. It collects the values of a round at the round's start. */
+  final class Feed {
+    final long id = ++subscriptionIds;
+    final Map<Integer, Item> items = new TreeMap<>();
+    final Map<Long, Notification> unacknowledged = new HashMap<>();
+    private final Deque<Reading> round = new ArrayDeque<>();
+    Subscription.Timing timing;
+    boolean frozen;
+    private long number = 1;
+    private long sentAtMs = nowMs;
+
+    void sample(Item item) {
+      Change present = variables.get(item.variable);
+      if (item.removed || Objects.equals(present, item.sampled)) {
+        return;
+      }
+      item.removed = present == null;
+      item.sampled = present;
+      item.queue.add(item.removed ? new Change(item.variable, 0, nowMs, time()) : present);
+      if (item.queue.size() > traits.queueSize) {
+        item.queue.remove();
+        item.overflow = traits.flagsOverflow && traits.queueSize > 1;
+      }
+    }
+
+    private void collect(int handle, Item item) {
+      for (Change change = item.queue.poll(); change != null; change = item.queue.poll()) {
+        round.add(
+            change.value == 0
+                ? new Reading(
+                    handle,
+                    null,
+                    null,
+                    Quality.BAD,
+                    item.overflow,
+                    Ticks.NONE,
+                    change.sourceTime,
+                    Reading.Defect.REMOVED)
+                : new Reading(
+                    handle,
+                    TSDataType.INT64,
+                    change.value,
+                    Quality.GOOD,
+                    item.overflow,
+                    change.sourceTime,
+                    change.sourceTime,
+                    null));
+        item.overflow = false;
+      }
+    }
+
+    void publish(Session session) {
+      long idle = (nowMs - sentAtMs) * Ticks.MS;
+      if (frozen || session.requests == 0) {
+        return;
+      }
+      if (round.isEmpty() && idle >= timing.publishing()) {
+        items.forEach(this::collect);
+      }
+      if (round.isEmpty() && idle >= timing.keepAlive()) {
+        send(session, new Notification(number, Notification.Kind.KEEP_ALIVE, time(), List.of()));
+      }
+      while (!round.isEmpty() && session.requests > 0) {
+        List<Reading> readings =
+            Stream.generate(round::remove)
+                .limit(Math.min(round.size(), traits.valuesPerMessage))
+                .toList();
+        var message =
+            new Notification(
+                number++,
+                round.isEmpty() ? Notification.Kind.COMPLETE : Notification.Kind.PARTIAL,
+                time(),
+                readings);
+        unacknowledged.put(message.number(), message);
+        send(session, message);
+      }
+    }
+
+    private void send(Session session, Notification message) {
+      session.requests--;
+      session.wire.add(message);
+      sentAtMs = nowMs;
+    }
+  }
+
+  FakePlc(Traits traits) {
+    this.traits = traits;
+    List.of("fast", "slow", "optional").forEach(this::change);
+    variables.put(
+        "constant", new Change("constant", -1, nowMs, time() - 30 * 86_400 * Ticks.SECOND));
+  }
+
+  long time() {
+    return (nowMs + clockErrorMs) * Ticks.MS;
+  }
+
+  void change(String variable) {
+    var change = new Change(variable, changes.size() + 1L, nowMs, time());
+    changes.add(change);
+    variables.put(variable, change);
+  }
+
+  /** The variables change at the full second, and are sampled 750 ms later. */
+  void pass(long ms) {
+    for (long endMs = nowMs + ms; nowMs < endMs; ) {
+      nowMs += STEP_MS;
+      if (nowMs % 1_000 == 0) {
+        change("fast");
+      }
+      if (nowMs % 1_000 == 0 && variables.containsKey("optional")) {
+        change("optional");
+      }
+      if (nowMs % 37_000 == 0) {
+        change("slow");
+      }
+      sessions.values().stream().filter(session -> session.feed != null).forEach(this::serve);
+    }
+  }
+
+  private void serve(Session session) {
+    Feed feed = session.feed;
+    if (nowMs % 1_000 == 750) {
+      feed.items.values().forEach(feed::sample);
+    }
+    feed.publish(session);
+    if ((nowMs - feed.sentAtMs) * Ticks.MS > feed.timing.lifetime()) {
+      session.feed = null;
+    }
+  }
+
+  /**
+   * Restarts with another namespace index, and gives the first subscription ID to another client.
+   */
+  void restart() {
+    sessions.clear();
+    pass(5_000);
+    startMs = nowMs;
+    namespace++;
+    subscriptionIds = 0;
+    var other = new Session();
+    other.feed = new Feed();
+    other.feed.timing = MonitoredItems.TIMING;
+    sessions.put("other", other);
+  }
+}

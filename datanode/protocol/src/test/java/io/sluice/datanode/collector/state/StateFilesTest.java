@@ -1,0 +1,95 @@
+package io.sluice.datanode.collector.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.common.file.DurableFiles;
+import io.sluice.datanode.collector.core.ClockOffsets;
+import io.sluice.datanode.collector.core.Gaps;
+import io.sluice.datanode.collector.core.Progress;
+import io.sluice.datanode.collector.core.Subscription;
+import io.sluice.datanode.collector.core.Variable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StateFilesTest {
+  private static final Subscription SUBSCRIPTION =
+      new Subscription(
+          1,
+          2,
+          new Subscription.Host("u", 3, List.of("n")),
+          "t",
+          new Subscription.Timing(4, 5, 6),
+          8,
+          Map.of(7, new Subscription.Item(new Variable("p", "i", "d", "m"), 9, 10, 11, 12, 13)),
+          Set.of("x"));
+
+  @TempDir Path system;
+  private Path directory;
+
+  private static Progress progress(long sequence) {
+    return new Progress(
+        1,
+        Progress.Phase.DRAINING,
+        sequence,
+        3,
+        4,
+        5,
+        new ClockOffsets(List.of(6L), 7),
+        new Gaps(8, 9, new Gaps.Gap(10, 11), List.of(12L), new TreeMap<>(Map.of(13L, true))));
+  }
+
+  @BeforeEach
+  void save() throws IOException {
+    directory = system.resolve("collectors/one");
+    var files = new StateFiles(directory);
+    files.save(SUBSCRIPTION);
+    files.saveTicket("k");
+    files.save(progress(1));
+    files.save(progress(2));
+  }
+
+  private void damage(String name, int offset) throws IOException {
+    byte[] bytes = Files.readAllBytes(directory.resolve(name));
+    bytes[offset] ^= 1;
+    Files.write(directory.resolve(name), bytes);
+  }
+
+  @Test
+  void version1KeepsItsBytes() throws IOException {
+    var files = new StateFiles(directory);
+    assertThat(files.progress()).isEqualTo(progress(2));
+    assertThat(files.subscription()).contains(SUBSCRIPTION);
+    assertThat(files.ticket()).isEqualTo("k");
+    assertThat(
+            List.of(
+                DurableFiles.crc32c(directory.resolve("progress")),
+                DurableFiles.crc32c(directory.resolve("subscription"))))
+        .containsExactly(-1488888150, -507278028);
+  }
+
+  @Test
+  void aTornWriteLeavesThePreviousProgress() throws IOException {
+    for (int round = 0; round < 2; round++) {
+      damage("progress", 4_096 + 30);
+      var files = new StateFiles(directory);
+      assertThat(files.progress()).isEqualTo(progress(1));
+      files.save(progress(3));
+    }
+  }
+
+  @Test
+  void aDamagedSubscriptionKeepsTheStartOfTheGap() throws IOException {
+    damage("subscription", 20);
+    var files = new StateFiles(directory);
+    assertThat(files.subscription()).isEmpty();
+    assertThat(files.progress()).isEqualTo(progress(2));
+  }
+}

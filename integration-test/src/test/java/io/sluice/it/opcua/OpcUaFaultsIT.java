@@ -1,0 +1,200 @@
+package io.sluice.it.opcua;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.sluice.datanode.collector.state.StateFiles;
+import io.sluice.it.ExternalProgram;
+import io.sluice.it.TestClusters;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What can go wrong between a PLC and the cloud. */
+@Tag("input")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class OpcUaFaultsIT extends PlantSteps {
+  @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
+
+  @BeforeAll
+  void start() throws Exception {
+    startNodes(CLUSTERS);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"NODE_OPCUA", "ASYNCUA"})
+  void afterRandomKillsEveryValueIsInTheCloudOrInAGap(ExternalProgram server) throws Exception {
+    startPlc(server);
+    collect();
+    var random = new Random(Long.getLong("seed", 1));
+    for (int round = 0; round < Integer.getInteger("rounds", 3); round++) {
+      int faults = round == 0 ? 0b111 : 1 + random.nextInt(0b111);
+      if ((faults & 0b001) != 0) {
+        cable.unplug();
+      }
+      count(random.nextInt(12));
+      if ((faults & 0b010) != 0) {
+        edge.kill9();
+      }
+      if ((faults & 0b100) != 0) {
+        plc.close();
+        plc.start(round % 2 == 0 ? "renumbered" : "");
+      }
+      cable.plugIn();
+      if (!edge.alive()) {
+        edge.start();
+      }
+      count(random.nextInt(24));
+    }
+    assertThat(missingValues()).isPositive();
+  }
+
+  @Test
+  void aFaultyVariableDoesNotInterruptTheOthers() throws Exception {
+    startPlc(ExternalProgram.NODE_OPCUA);
+    plc.command("set", "Level", "Double", 1.5);
+    plc.command("set", "time", "Double", 2.5);
+    atEdge("CREATE TIMESERIES root.plant." + name + ".Press.Recipe INT32");
+    collect();
+    awaitStatus("Cause", "Objects/Press/Recipe: its value does not fit");
+    awaitLast("Press.Recipe@quality", "0");
+    awaitLast("Press.`time`", "2.5");
+
+    plc.command("set", "Level", "Double", 99, "BadSensorFailure");
+    awaitLast("Press.Level@quality", "0");
+    plc.command("remove", "Level");
+    awaitStatus("Cause", "Objects/Press/Level: the server no longer has it");
+    awaitLast("Press.Level@quality", "500");
+    plc.command("set", "Level", "Double", 3.5);
+    awaitLast("Press.Level", "3.5");
+
+    assertThat(points("Press.Level").values()).containsExactly("1.5", "3.5");
+    assertThat(missingValues()).isZero();
+    eventually(
+        () -> assertThat(cloud.column("SHOW PROBLEMS", "Code")).contains("COLLECTOR_VARIABLES"));
+  }
+
+  @Test
+  void anOversizedValueAndADeadSubscriptionLeaveGaps() throws Exception {
+    startPlc(ExternalProgram.ASYNCUA);
+    collect();
+    plc.command("set", "Recipe", "String", "x".repeat(6 << 20));
+    awaitStatus("Cause", "Objects/Press/Recipe: its value is larger");
+    int missing = missingValues();
+    awaitLast("Press.Recipe@quality", "500");
+
+    plc.command("freeze");
+    awaitStatus("Cause", "three keep-alives");
+    assertThat(missingValues()).isGreaterThan(missing);
+  }
+
+  @Test
+  void anOverflowWithoutItsFlagIsMarked() throws Exception {
+    startPlc(ExternalProgram.ASYNCUA, "short-queues");
+    collect();
+    edge.kill9();
+    count(20);
+    edge.start();
+    assertThat(missingValues()).isPositive();
+    assertThat(points("Press.Counter@quality").values()).contains("500");
+  }
+
+  @Test
+  void withoutItsSessionACollectorTransfersTheSubscription() throws Exception {
+    startPlc(ExternalProgram.NODE_OPCUA);
+    collect();
+    edge.kill9();
+    for (Path progress : progressFiles(edge.home())) {
+      new StateFiles(progress.getParent()).saveTicket("");
+    }
+    edge.start();
+    assertThat(missingValues()).isZero();
+
+    Path backups = edge.home().resolveSibling("backups");
+    edge.maintain("backup", "--to", backups.toString());
+    assertThat(progressFiles(edge.home())).isNotEmpty();
+    assertThat(progressFiles(backups)).isEmpty();
+  }
+
+  private static List<Path> progressFiles(Path directory) throws IOException {
+    try (Stream<Path> files = Files.walk(directory)) {
+      return files
+          .filter(
+              file ->
+                  file.endsWith("progress") && file.getParent().getParent().endsWith("collectors"))
+          .toList();
+    }
+  }
+
+  @Test
+  void bothSidesMustTrustEachOther() throws Exception {
+    startPlc(ExternalProgram.NODE_OPCUA, "distrustful");
+    assertThatThrownBy(this::browse)
+        .hasMessageContainingAll("trusts the client certificate", "opcua-client.der");
+    plc.close();
+    Path pki = edge.home().resolveSibling(name).resolve("pki");
+    try (Stream<Path> rejected = Files.list(pki.resolve("rejected"))) {
+      Files.move(rejected.findFirst().orElseThrow(), pki.resolve("trusted/certs/edge.pem"));
+    }
+    plc.start("distrustful");
+    String section = collect();
+
+    assertThatThrownBy(() -> configure(section.replace("plc.password", "none")))
+        .hasMessageContainingAll(name, "password_file");
+    configure(section.replaceAll("sha256:.*", "sha256:" + "0".repeat(64)));
+    awaitStatus("Cause", "differs from server_certificate");
+    awaitLast("@online", "false");
+    configure(section.replace("reader", "guest"));
+    awaitStatus("Cause", "refused the login");
+    eventually(() -> assertThat(cloud.column("SHOW PROBLEMS", "Code")).contains("COLLECTOR_DOWN"));
+
+    configure(section);
+    assertThat(missingValues()).isZero();
+  }
+
+  @Test
+  void theCloudChoosesVariablesOnlyIfTheEdgeAllowsIt() throws Exception {
+    startPlc(ExternalProgram.NODE_OPCUA);
+    collect();
+    String change = "ALTER SENDERS '*' SET opcua_nodes='[%s]\nnodes = Objects/Press/Counter'";
+    cloud.run(change.formatted(name));
+    awaitFailure("does not allow opcua_nodes");
+    assertThat(status("Variables")).isEqualTo("3");
+
+    atEdge("ALTER PIPESINK cloud (managed_kinds='opcua_nodes')");
+    awaitStatus("Variables", "1");
+    awaitLast("Press.Recipe@quality", "500");
+    String id = cloud.column("INSPECT SENDERS site1 COLLECTORS", "Id").get(0);
+    eventually(
+        () ->
+            assertThat(cloud.column("SHOW SENDER REQUEST " + id, "State")).containsExactly("DONE"));
+    assertThat(cloud.column("SHOW SENDER ANSWER " + id, "State")).containsExactly("RUNNING");
+
+    assertThatThrownBy(
+            () -> cloud.run("ALTER SENDERS '*' SET opcua_nodes='[new]\nurl = " + cable.url() + "'"))
+        .hasMessageContaining("the cloud can set only nodes");
+    cloud.run(change.formatted("new"));
+    awaitFailure("has no collector new");
+
+    atEdge("ALTER PIPESINK cloud (managed_kinds='')");
+    awaitLast("Press.Recipe@quality", "192");
+    assertThat(missingValues()).isZero();
+  }
+
+  private void awaitFailure(String part) {
+    eventually(
+        () ->
+            assertThat(cloud.column("SHOW SENDERS", "Failures"))
+                .anyMatch(text -> text.contains(part)));
+  }
+}
