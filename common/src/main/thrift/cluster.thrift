@@ -1656,7 +1656,7 @@ struct CollectorInfo {
   6: required i32 variables
   7: required i32 rejected
   8: required i64 storedValues
-  9: required i64 replacedValues
+  9: required i64 retimedValues
   10: required string cause
   11: optional i64 confirmedAtMs
   12: optional i64 clockOffsetMs

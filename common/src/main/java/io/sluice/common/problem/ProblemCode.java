@@ -279,13 +279,19 @@ public enum ProblemCode {
       Severity.CRITICAL,
       InCause.LABELLED,
       20,
-      "Check the OPC UA server and its section in opcua.conf. The collector reconnects automatically."),
+      "Correct the cause that SHOW COLLECTORS gives at the edge. The collector retries automatically."),
   COLLECTOR_GAP(
       Origin.NODE,
       Severity.WARNING,
       InCause.LABELLED,
       0,
       "Run SHOW COLLECTORS at the edge, or INSPECT SENDERS name COLLECTORS. If gaps recur, let the server grant longer queues."),
+  COLLECTOR_LAG(
+      Origin.NODE,
+      Severity.WARNING,
+      InCause.LABELLED,
+      120,
+      "Select fewer variables, or raise sampling."),
   COLLECTOR_VARIABLES(
       Origin.NODE,
       Severity.WARNING,

@@ -102,6 +102,10 @@ final class Connection implements ClientApplicationContext, AutoCloseable {
     }
   }
 
+  int lastMessageBytes() {
+    return messageBytes;
+  }
+
   void useSession(NodeId token) {
     sessionToken = token;
   }

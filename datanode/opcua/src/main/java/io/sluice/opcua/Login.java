@@ -41,6 +41,7 @@ import org.slf4j.LoggerFactory;
 final class Login {
   private static final Logger LOG = LoggerFactory.getLogger(Login.class);
   private static final double SESSION_TIMEOUT_MS = 600_000;
+  private static final int RESUME_ATTEMPTS = 3;
   private static final String PRODUCT_URI = "urn:sluice";
 
   private final EndpointDescription endpoint;
@@ -80,7 +81,8 @@ final class Login {
 
   MiloSession open(String ticket) throws ServerException {
     String[] parts = ticket.split(" ", 3);
-    if (parts[0].equals(scope)) {
+    // A broken link must not cost the session, but some servers refuse by closing the connection.
+    for (int attempt = 0; attempt < RESUME_ATTEMPTS && parts[0].equals(scope); attempt++) {
       Connection connection = Connection.open(endpoint, own);
       try {
         return new MiloSession(
@@ -94,6 +96,9 @@ final class Login {
       } catch (ServerException | RuntimeException e) {
         connection.close();
         LOG.debug("Cannot resume the session", e);
+        if (e instanceof ServerException failure && Failures.isRefusal(failure)) {
+          break;
+        }
       }
     }
     return create();

@@ -59,6 +59,18 @@ final class MiloAddressSpace implements AddressSpace {
   /** HasEventSource and HasNotifier, which would give variables a second path. */
   private static final Set<NodeId> EVENT_REFERENCES = Set.of(new NodeId(0, 36), new NodeId(0, 48));
 
+  /** Any other failure must not make variables seem to be removed. */
+  private static final Set<Long> NO_CHILDREN =
+      Set.of(
+          StatusCodes.Bad_NodeIdUnknown,
+          StatusCodes.Bad_NodeIdInvalid,
+          StatusCodes.Bad_UserAccessDenied,
+          StatusCodes.Bad_SecurityModeInsufficient,
+          StatusCodes.Bad_NotReadable,
+          StatusCodes.Bad_NotSupported,
+          StatusCodes.Bad_NotImplemented,
+          StatusCodes.Bad_NothingToDo);
+
   private static final NodeId ENUMERATION = new NodeId(0, 29);
   private static final String START_TIME = "i=2257";
   private static final String NAMESPACE_ARRAY = "i=2255";
@@ -105,7 +117,10 @@ final class MiloAddressSpace implements AddressSpace {
               .toList();
       List<BrowseResult> results = browse(nodes);
       for (BrowseResult result : results) {
-        children.add(follow(result, room));
+        children.add(
+            result.getStatusCode().value() == StatusCodes.Bad_NoContinuationPoints
+                ? List.of()
+                : follow(result, room));
         room -= children.get(children.size() - 1).size();
       }
       // A server has few continuation points. They are free again now.
@@ -153,6 +168,10 @@ final class MiloAddressSpace implements AddressSpace {
     List<Child> children = new ArrayList<>();
     BrowseResult page = first;
     for (int pages = 0; children.size() + pages <= room; pages++) {
+      if (page.getStatusCode().isBad() && !NO_CHILDREN.contains(page.getStatusCode().value())) {
+        throw Failures.of(
+            connection.getEndpoint().getEndpointUrl(), new UaException(page.getStatusCode()));
+      }
       for (ReferenceDescription reference : Values.list(page.getReferences())) {
         if (!EVENT_REFERENCES.contains(reference.getReferenceTypeId())) {
           target(reference)
@@ -183,10 +202,6 @@ final class MiloAddressSpace implements AddressSpace {
                               BrowseNextResponse.class)
                           .getResults())
               .get(0);
-      if (page.getStatusCode().isBad()) {
-        throw Failures.of(
-            connection.getEndpoint().getEndpointUrl(), new UaException(page.getStatusCode()));
-      }
     }
     throw new ServerException(
         ServerException.Kind.REFUSED,
@@ -257,10 +272,11 @@ final class MiloAddressSpace implements AddressSpace {
   }
 
   @Override
-  public boolean isOversized(String nodeId) throws ServerException {
-    Reading.Defect defect =
-        Values.reading(0, read(List.of(nodeId), AttributeId.Value).get(0)).defect();
-    return defect == Reading.Defect.TOO_LARGE;
+  public int answerBytes(String nodeId) throws ServerException {
+    DataValue value = read(List.of(nodeId), AttributeId.Value).get(0);
+    return Values.reading(0, value).defect() == Reading.Defect.TOO_LARGE
+        ? Codecs.MESSAGE_BYTES_MAX
+        : connection.lastMessageBytes();
   }
 
   private List<DataValue> read(List<String> nodeIds, AttributeId attribute) throws ServerException {

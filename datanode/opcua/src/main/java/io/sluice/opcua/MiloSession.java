@@ -359,7 +359,7 @@ final class MiloSession implements ServerSession {
       }
     } catch (UaSerializationException | IndexOutOfBoundsException e) {
       throw new ServerException(
-          ServerException.Kind.SUBSCRIPTION_LOST, "a message is malformed: " + e.getMessage(), e);
+          ServerException.Kind.TOO_LARGE, "a message is malformed: " + e.getMessage(), e);
     }
   }
 

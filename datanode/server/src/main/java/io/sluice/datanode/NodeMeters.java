@@ -164,6 +164,7 @@ final class NodeMeters {
             ProblemCode.MQTT_WEAR,
             ProblemCode.COLLECTOR_DOWN,
             ProblemCode.COLLECTOR_GAP,
+            ProblemCode.COLLECTOR_LAG,
             ProblemCode.COLLECTOR_VARIABLES,
             ProblemCode.COLLECTOR_CLOCK,
             ProblemCode.COLLECTOR_FILE,

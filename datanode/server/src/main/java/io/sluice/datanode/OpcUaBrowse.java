@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.tsfile.enums.TSDataType;
 
@@ -45,6 +46,8 @@ public final class OpcUaBrowse {
           "nodes",
           "path",
           "sampling");
+  private static final Pattern PRINTABLE_PATH = Pattern.compile("Objects(/[^/\\p{C}\\v]+)+");
+  private static final int EXCLUSIONS_MAX = 1_000;
   private static final int LINE_CHARS_MAX = 2_000;
 
   private OpcUaBrowse() {}
@@ -100,10 +103,12 @@ public final class OpcUaBrowse {
     var section = new SectionBuilder(name);
     options.forEach(section::set);
     CollectorSettings settings = section.build();
+    VariableSearch.Result result;
     try (ServerSession server = new OpcUaLibrary().connect(settings.server(), node, "")) {
       try {
         long offset = server.status().time() - WallClock.SYSTEM.nowMs() * Ticks.MS;
-        list(VariableSearch.run(server.addressSpace(), settings, VariableSearch.VARIABLES_MAX));
+        result = VariableSearch.run(server.addressSpace(), settings, VariableSearch.VARIABLES_MAX);
+        list(result);
         if (Math.abs(offset) > ClockOffsets.TOLERANCE) {
           report(
               "The clocks of the server and of this machine differ by "
@@ -124,6 +129,11 @@ public final class OpcUaBrowse {
         .distinct()
         .filter(options::containsKey)
         .forEach(key -> System.out.println(key + " = " + options.get(key)));
+    // Otherwise the collector would report them for as long as it runs.
+    result.rejected().keySet().stream()
+        .filter(path -> PRINTABLE_PATH.matcher(path).matches())
+        .limit(EXCLUSIONS_MAX)
+        .forEach(path -> System.out.println("nodes = !" + path));
   }
 
   private static void list(VariableSearch.Result result) throws IOException {

@@ -1,5 +1,7 @@
 package io.sluice.it.console;
 
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.Test;
 
 /** The collector of the demo's simulated PLC. */
@@ -14,6 +16,12 @@ abstract class CollectorCases extends ConsoleSteps {
     open(fleet.edge(1), "nodes");
     browser.awaitText("[aria-label=Collectors]", "plc", "opc.tcp://127.0.0.1:");
     browser.awaitText("[aria-label=Collectors]", "Running", "10 min");
+    Files.writeString(
+        fleet.edge(1).home().resolve("conf/opcua.conf"),
+        "nodes = Objects/<b>\n",
+        StandardOpenOption.APPEND);
+    run(fleet.edge(1), "LOAD CONFIGURATION");
+    browser.awaitText("main", "Objects/<b>: no variable matches");
     screenshot("collectors");
   }
 }

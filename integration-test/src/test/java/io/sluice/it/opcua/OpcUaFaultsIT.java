@@ -93,8 +93,12 @@ class OpcUaFaultsIT extends PlantSteps {
     int missing = missingValues();
     awaitLast("Press.Recipe@quality", "500");
 
+    for (int i = 0; i < 80; i++) {
+      plc.command("set", "Text" + i, "String", "x".repeat(60_000));
+    }
+    count(4);
     plc.command("freeze");
-    awaitStatus("Cause", "three keep-alives");
+    awaitStatus("Cause", "does not fit into one message");
     assertThat(missingValues()).isGreaterThan(missing);
   }
 
@@ -114,9 +118,10 @@ class OpcUaFaultsIT extends PlantSteps {
     startPlc(ExternalProgram.NODE_OPCUA);
     collect();
     edge.kill9();
-    for (Path progress : progressFiles(edge.home())) {
-      new StateFiles(progress.getParent()).saveTicket("");
-    }
+    StateFiles.of(
+            progressFiles(edge.home()).get(0).getParent().getParent().getParent(),
+            "root.plant." + name)
+        .saveTicket("");
     edge.start();
     assertThat(missingValues()).isZero();
 
@@ -124,6 +129,11 @@ class OpcUaFaultsIT extends PlantSteps {
     edge.maintain("backup", "--to", backups.toString());
     assertThat(progressFiles(edge.home())).isNotEmpty();
     assertThat(progressFiles(backups)).isEmpty();
+
+    edge.kill9();
+    Files.delete(edge.home().resolve("conf/opcua.conf"));
+    edge.start();
+    awaitLast("@online", "false");
   }
 
   private static List<Path> progressFiles(Path directory) throws IOException {

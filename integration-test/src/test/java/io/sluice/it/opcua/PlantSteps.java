@@ -24,6 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 /** A cloud and a joined edge, to which each test connects a PLC as the manual describes. */
 abstract class PlantSteps {
   private static final String PASSWORD = "edge-password";
+  private static final String EXCLUSION = "nodes = !Objects/Press/Curve";
 
   private final FreePorts ports = new FreePorts();
   private long collectedSinceMs;
@@ -87,11 +88,15 @@ abstract class PlantSteps {
         "50ms");
   }
 
-  /** Configures the section that browse prints, waits for the first values, and returns it. */
+  /**
+   * Configures the section that browse prints, but with the array, waits for the first values, and
+   * returns it.
+   */
   String collect() throws Exception {
     String output = browse();
     String section = output.substring(output.indexOf("[" + name + "]"));
-    configure(section);
+    assertThat(section).contains(EXCLUSION);
+    configure(section.replace(EXCLUSION, ""));
     awaitStatus("State", "RUNNING");
     collectedSinceMs = System.currentTimeMillis();
     return section;

@@ -81,8 +81,9 @@ public record Inspections(StatementExecutor statements, ClusterRegions regions, 
     AnswerTable all =
         table(
             statements.execute(new ClusterStatement.ShowCollectors(), DirectiveExecutor.asRoot()));
+    // The receiver adds the sender's name as Name.
     return new AnswerTable(
-        all.columns(),
+        all.columns().stream().map(column -> column.equals("Name") ? "Collector" : column).toList(),
         all.rows().stream().filter(row -> visible.includes(seriesOf(all, row))).toList());
   }
 

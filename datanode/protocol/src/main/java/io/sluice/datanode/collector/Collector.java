@@ -22,6 +22,7 @@ final class Collector {
   private static final Logger LOG = LoggerFactory.getLogger(Collector.class);
   private static final long RETRY_MS_FIRST = 250;
   private static final long RETRY_MS_MAX = 4_000;
+  private static final long RESUBSCRIBE_MS_MAX = 60_000;
   private static final long REFUSED_RETRY_MS = 15_000;
 
   /** A message that cannot be decoded would otherwise be requested forever. */
@@ -76,6 +77,7 @@ final class Collector {
       Optional.ofNullable(change.getAndSet(null)).ifPresent(this::apply);
       if (stopped || removed) {
         disconnect(removed);
+        context.status().removed();
         recordInterruption();
         return IDLE;
       }
@@ -127,6 +129,7 @@ final class Collector {
     if (subscriber.advance()) {
       fruitlessSessions = 0;
       retryMs = 0;
+      context.oversized().messageArrived();
       context.status().connected();
     }
   }
@@ -160,14 +163,17 @@ final class Collector {
       context.status().disconnected(cause);
     }
     if (kind == ServerException.Kind.TOO_LARGE) {
-      context.oversized().suspect();
+      context.oversized().messageFailed();
     }
     disconnect(
         kind == ServerException.Kind.SUBSCRIPTION_LOST
             || kind == ServerException.Kind.TOO_LARGE
             || (server != null && fruitlessSessions >= FRUITLESS_SESSIONS_MAX));
     long pauseMs = kind == ServerException.Kind.REFUSED ? REFUSED_RETRY_MS : retryMs;
-    retryMs = Math.min(RETRY_MS_MAX, Math.max(RETRY_MS_FIRST, 2 * retryMs));
+    // A new subscription costs the server a search, and the edge a large file.
+    retryMs =
+        Math.min(
+            abandons ? RESUBSCRIBE_MS_MAX : RETRY_MS_MAX, Math.max(RETRY_MS_FIRST, 2 * retryMs));
     return pauseMs;
   }
 }

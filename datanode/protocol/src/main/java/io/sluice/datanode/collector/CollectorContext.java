@@ -4,6 +4,7 @@ import io.sluice.common.time.ImplausibleTimes;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.WallClock;
+import io.sluice.datanode.collector.core.EdgeClock;
 import io.sluice.datanode.collector.core.Ticks;
 import io.sluice.datanode.collector.port.SeriesStore;
 import io.sluice.datanode.collector.port.StateStore;
@@ -19,11 +20,20 @@ record CollectorContext(
     SeriesStore series,
     CollectorStatus status,
     OversizedValues oversized,
+    EdgeClock edgeClock,
     Executor background,
     int variablesMax,
     TimePrecision precision,
     MonotonicClock clock,
     WallClock wallClock) {
+  EdgeClock.Comparison compare(long serverTime) {
+    return new EdgeClock.Comparison(
+        serverTime,
+        wallClock.nowMs() * Ticks.MS,
+        clock.nowMs() * Ticks.MS,
+        edgeTime() != Ticks.NONE);
+  }
+
   /** Returns the time, or NONE if the clock is not set. */
   long edgeTime() {
     long nowMs = wallClock.nowMs();

@@ -1,7 +1,5 @@
 package io.sluice.datanode.collector;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
 import io.sluice.common.node.NodeProblems;
@@ -14,6 +12,8 @@ import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.collector.config.CollectorSettings;
+import io.sluice.datanode.collector.config.SectionBuilder;
+import io.sluice.datanode.collector.core.EdgeClock;
 import io.sluice.datanode.collector.port.Connector;
 import io.sluice.datanode.collector.state.StateFiles;
 import io.sluice.datanode.ingest.IngestThreads;
@@ -24,7 +24,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,6 +37,7 @@ public final class CollectorService implements AutoCloseable {
       List.of(
           ProblemCode.COLLECTOR_DOWN,
           ProblemCode.COLLECTOR_GAP,
+          ProblemCode.COLLECTOR_LAG,
           ProblemCode.COLLECTOR_VARIABLES,
           ProblemCode.COLLECTOR_CLOCK);
 
@@ -77,6 +77,19 @@ public final class CollectorService implements AutoCloseable {
       }
     }
     configured = wanted;
+    // A collector can be removed from the file after a power cut.
+    for (String path : StateFiles.unfinishedPaths(systemDirectory())) {
+      if (!runners.containsKey(path)) {
+        var section = new SectionBuilder("removed");
+        section.set("path", path);
+        runners.put(path, new Runner(section.build()));
+        runners.get(path).reload(Optional.empty());
+      }
+    }
+  }
+
+  private Path systemDirectory() {
+    return ports.settings.folder(Parameters.DN_SYSTEM_DIR);
   }
 
   public synchronized List<CollectorInfo> list(int nodeId) {
@@ -134,18 +147,14 @@ public final class CollectorService implements AutoCloseable {
                   () -> new RowQueue(ports.threads, path, writer, status, ports.clock),
                   ports.threads.loop())
               .join();
-      Path directory =
-          ports
-              .settings
-              .folder(Parameters.DN_SYSTEM_DIR)
-              .resolve("collectors")
-              .resolve(UUID.nameUUIDFromBytes(path.getBytes(UTF_8)).toString());
+
       var context =
           new CollectorContext(
-              new StateFiles(directory),
+              StateFiles.of(systemDirectory(), path),
               new CollectedSeries(path, ports.sessions, queue),
               status,
               new OversizedValues(),
+              new EdgeClock(),
               Lane.serial("collector-search"),
               (int)
                   Math.min(

@@ -10,6 +10,7 @@ import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.collector.config.CollectorSettings;
 import io.sluice.datanode.collector.core.Batch;
 import io.sluice.datanode.collector.core.ClockOffsets;
+import io.sluice.datanode.collector.core.EdgeClock;
 import io.sluice.datanode.collector.core.Gaps;
 import io.sluice.datanode.collector.core.Progress;
 import io.sluice.datanode.collector.core.Recorder;
@@ -39,6 +40,7 @@ final class CollectorStatus implements Recorder.Listener {
   /** For how long an event is reported. */
   private static final long STANDS_MS = 120_000;
 
+  private static final String NOT_RUNNING = "the collector was not running";
   private static final int VARIABLES_SHOWN = 20;
   private static final int VARIABLES_LOGGED = 1_000;
   private static final int TEXT_CHARS_MAX = 700;
@@ -63,19 +65,18 @@ final class CollectorStatus implements Recorder.Listener {
   private OptionalLong buffer = OptionalLong.empty();
   private OptionalLong clockOffset = OptionalLong.empty();
   private boolean undersized;
+  private long measuredAt = Ticks.NONE;
   private int variables;
   private long storedValues;
-  private long replacedValues;
+  private long retimedValues;
 
   private enum Event {
     GAP(ProblemCode.COLLECTOR_GAP, "values may be missing, and a gap is recorded"),
     OVERFLOW(ProblemCode.COLLECTOR_GAP, "a queue of the server has overflowed"),
-    REPLACED(
+    RETIMED(
         ProblemCode.COLLECTOR_CLOCK,
-        "values with the same timestamp replace each other. Set time = server"),
-    IMPLAUSIBLE(
-        ProblemCode.COLLECTOR_CLOCK,
-        "source timestamps are wrong by more than a minute, so those of the server are used");
+        "source timestamps do not advance or are wrong, so those of the server are used. To accept that, set time = server"),
+    SEARCH(ProblemCode.COLLECTOR_VARIABLES, "the search for variables has failed");
 
     final ProblemCode code;
     final String text;
@@ -122,17 +123,17 @@ final class CollectorStatus implements Recorder.Listener {
     stall = cause;
   }
 
-  synchronized void measured(long serverTime, long edgeTime) {
+  synchronized void measured(EdgeClock.Comparison clocks, long now) {
     clockOffset =
-        edgeTime == Ticks.NONE ? OptionalLong.empty() : OptionalLong.of(serverTime - edgeTime);
+        clocks.wallIsSet()
+            ? OptionalLong.of(clocks.server() - clocks.wall())
+            : OptionalLong.empty();
+    measuredAt = now;
   }
 
   synchronized void progressed(Progress latest) {
     if (progress.equals(Progress.NONE)) {
-      interruption =
-          latest.generation() == 0
-              ? Optional.empty()
-              : Optional.of("the collector was not running");
+      interruption = latest.generation() == 0 ? Optional.empty() : Optional.of(NOT_RUNNING);
     } else if (!latest.gaps().last().equals(progress.gaps().last())) {
       interruption.ifPresent(cause -> note(Event.GAP, cause));
     }
@@ -148,6 +149,7 @@ final class CollectorStatus implements Recorder.Listener {
         .limit(VARIABLES_LOGGED)
         .forEach(one -> warn(describe(one)));
     rejectedVariables = rejected;
+    events.remove(Event.SEARCH);
     rejectedValues.keySet().retainAll(subscription.paths());
     variables = subscription.items().size();
     buffer = OptionalLong.of(Math.min(subscription.buffer(), subscription.timing().lifetime()));
@@ -177,14 +179,18 @@ final class CollectorStatus implements Recorder.Listener {
   }
 
   @Override
-  public synchronized void replaced(Variable variable) {
-    replacedValues++;
-    note(Event.REPLACED, variable.path());
+  public synchronized void retimed(Variable variable) {
+    retimedValues++;
+    note(Event.RETIMED, variable.path());
   }
 
-  @Override
-  public synchronized void implausible(Variable variable) {
-    note(Event.IMPLAUSIBLE, variable.path());
+  synchronized void searchFailed(String cause) {
+    note(Event.SEARCH, cause);
+  }
+
+  synchronized void removed() {
+    connected = false;
+    interruption = Optional.of(NOT_RUNNING);
   }
 
   private void note(Event event, String detail) {
@@ -220,6 +226,9 @@ final class CollectorStatus implements Recorder.Listener {
                 Optional.of("it has no variables")
                     .filter(text -> buffer.isPresent() && variables == 0))
         .ifPresent(cause -> findings.add(new Finding(ProblemCode.COLLECTOR_DOWN, cause)));
+    if (connected && progress.lagsAt(measuredAt)) {
+      findings.add(new Finding(ProblemCode.COLLECTOR_LAG, "values arrive more than a minute late"));
+    }
     if (undersized) {
       findings.add(
           new Finding(
@@ -259,7 +268,7 @@ final class CollectorStatus implements Recorder.Listener {
             variables,
             rejected.size(),
             storedValues,
-            replacedValues,
+            retimedValues,
             cause(rejected));
     buffer.ifPresent(ticks -> info.setBufferSeconds(ticks / Ticks.SECOND));
     clockOffset.ifPresent(ticks -> info.setClockOffsetMs(ticks / Ticks.MS));
@@ -280,7 +289,7 @@ final class CollectorStatus implements Recorder.Listener {
     if (buffer.isPresent() && variables == 0) {
       return "EMPTY";
     }
-    return progress.gaps().isOpen() ? "RECOVERING" : "RUNNING";
+    return progress.gaps().isOpen() || progress.lagsAt(measuredAt) ? "RECOVERING" : "RUNNING";
   }
 
   private String cause(SortedMap<String, String> rejected) {

@@ -36,6 +36,7 @@ final class Ledger {
                 settings.usesSourceTime(),
                 settings.correctsClock(),
                 Ticks.step(context.precision())),
+            context.edgeClock(),
             context.status());
   }
 

@@ -114,14 +114,11 @@ final class MonitoredItems {
   }
 
   VariableSearch.Result find(CollectorSettings wanted) throws ServerException {
-    VariableSearch.Result result =
-        VariableSearch.run(server.addressSpace(), wanted, context.variablesMax());
-    context.oversized().reject(result, server.addressSpace());
-    return result;
+    return VariableSearch.run(server.addressSpace(), wanted, context.variablesMax());
   }
 
   /** Starts a search in the background if one is due, and returns its result once it has ended. */
-  Optional<VariableSearch.Result> poll() throws ServerException {
+  Optional<VariableSearch.Result> poll() {
     if (search == null && context.clock().nowMs() >= searchAtMs) {
       CollectorSettings wanted = settings;
       search =
@@ -141,10 +138,9 @@ final class MonitoredItems {
     try {
       return Optional.of(search.join());
     } catch (CompletionException e) {
-      throw new ServerException(
-          ServerException.Kind.CONNECTION,
-          "cannot browse the server: " + e.getCause().getMessage(),
-          e);
+      context.status().searchFailed(String.valueOf(e.getCause().getMessage()));
+      planSearch(/* settled= */ false);
+      return Optional.empty();
     } finally {
       search = null;
     }
@@ -152,6 +148,7 @@ final class MonitoredItems {
 
   /** Creates a subscription, which is not saved yet. */
   Subscription subscribe(VariableSearch.Result result, Subscription.Host host) throws IOException {
+    context.oversized().reject(result);
     ServerSession.Created created = server.subscribe(TIMING);
     Optional<Subscription> earlier = ledger.recorder.subscription();
     var empty =
@@ -183,6 +180,7 @@ final class MonitoredItems {
 
   /** Applies a search to the running subscription. The clocks must just have been compared. */
   void update(VariableSearch.Result result, Subscription.Host host) throws IOException {
+    context.oversized().reject(result);
     Subscription before = ledger.subscription();
     Map<Integer, Subscription.Item> kept = new HashMap<>();
     List<Subscription.Item> removed = new ArrayList<>();
@@ -213,12 +211,15 @@ final class MonitoredItems {
     save(conclude(add(ledger.subscription(), added, result), result));
   }
 
-  /** A variable that is still selected may have failed at any time after its last point. */
+  /** A variable that is still selected may have failed at any time since the last search. */
   private Batch.Hole endOf(Subscription.Item item) {
     boolean selected = settings.nodes().selects(item.variable().path());
     return new Batch.Hole(
         item.variable(),
-        selected ? item.since() : ledger.recorder.settled(),
+        selected
+            ? Math.max(
+                item.since(), ledger.recorder.settled() - BUFFER - SEARCH_INTERVAL_MS * Ticks.MS)
+            : ledger.recorder.settled(),
         ledger.recorder.now() + ClockOffsets.TOLERANCE);
   }
 
@@ -288,6 +289,11 @@ final class MonitoredItems {
             new Subscription.Timing(Math.min(half, TIMING.publishing()), half, BUFFER)));
   }
 
+  private void planSearch(boolean settled) {
+    searchAtMs = context.clock().nowMs() + (settled ? SEARCH_INTERVAL_MS : retryMs);
+    retryMs = settled ? RETRY_MS_FIRST : Math.min(RETRY_MS_MAX, 2 * retryMs);
+  }
+
   private static Set<String> union(Set<String> paths, List<Variable> variables) {
     return Stream.concat(paths.stream(), variables.stream().map(Variable::path))
         .collect(Collectors.toSet());
@@ -306,9 +312,7 @@ final class MonitoredItems {
         .forEach(pattern -> result.rejected().putIfAbsent(pattern, VariableSearch.NO_MATCH));
     context.status().subscribed(subscription, result.rejected());
 
-    boolean settled = subscription.missing().isEmpty() && result.unmatched().isEmpty();
-    searchAtMs = context.clock().nowMs() + (settled ? SEARCH_INTERVAL_MS : retryMs);
-    retryMs = settled ? RETRY_MS_FIRST : Math.min(RETRY_MS_MAX, 2 * retryMs);
+    planSearch(subscription.missing().isEmpty() && result.unmatched().isEmpty());
 
     List<VariableSearch.Found> withUnit =
         result.found().values().stream().filter(one -> !one.unit().isEmpty()).toList();

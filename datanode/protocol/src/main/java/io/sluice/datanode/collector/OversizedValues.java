@@ -4,58 +4,88 @@ import io.sluice.datanode.collector.core.Reading;
 import io.sluice.datanode.collector.core.Variable;
 import io.sluice.datanode.collector.port.AddressSpace;
 import io.sluice.datanode.collector.port.ServerException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.tsfile.enums.TSDataType;
 
 /**
- * Finds the variables that have made a message too large. Reading one of them can end the
- * connection, so the knowledge lasts until the configuration is loaded again. Thread-safe.
+ * Finds the variables that have made a message too large or unreadable. Reading one of them can end
+ * the connection, so the knowledge lasts until the configuration is loaded again. Thread-safe.
  */
 final class OversizedValues {
   private static final Set<TSDataType> UNBOUNDED =
       Set.of(TSDataType.TEXT, TSDataType.BLOB, TSDataType.UNKNOWN);
 
-  private final Set<String> paths = ConcurrentHashMap.newKeySet();
-  private volatile boolean suspected;
+  /** What an answer can have besides its value. */
+  private static final int OVERHEAD_BYTES = 512;
 
-  void suspect() {
-    suspected = true;
+  /** The first values of all variables may come in one message. */
+  private static final int TOTAL_BYTES_MAX = 2 << 20;
+
+  private final Map<String, String> causes = new ConcurrentHashMap<>();
+  private final AtomicInteger failures = new AtomicInteger();
+  private volatile String lastUnreadable = "";
+
+  void messageFailed() {
+    failures.incrementAndGet();
+  }
+
+  void messageArrived() {
+    failures.set(0);
   }
 
   void forget() {
-    paths.clear();
+    causes.clear();
   }
 
-  /** Moves the oversized variables of a search to its rejected ones. */
-  void reject(VariableSearch.Result search, AddressSpace space) throws ServerException {
+  /**
+   * Reads the likely culprits after one failure, and all variables after more. No subscription may
+   * be running.
+   */
+  void probe(VariableSearch.Result search, AddressSpace space) throws ServerException {
+    Map<String, Integer> sizes = new HashMap<>();
     for (VariableSearch.Found found : search.found().values()) {
-      if (suspected
-          && UNBOUNDED.contains(found.type())
-          && !paths.contains(found.variable().path())) {
-        probe(found.variable(), space);
+      if (failures.get() > (UNBOUNDED.contains(found.type()) ? 0 : 1)
+          && !causes.containsKey(found.variable().path())) {
+        sizes.put(found.variable().path(), size(found.variable(), space));
       }
     }
-    suspected = false;
-    for (String path : paths) {
-      if (search.found().remove(path) != null) {
-        search
-            .rejected()
-            .put(path, Reading.Defect.TOO_LARGE.cause() + ". LOAD CONFIGURATION tries it again");
+    long total = 0;
+    for (Map.Entry<String, Integer> size :
+        sizes.entrySet().stream().sorted(Map.Entry.comparingByValue()).toList()) {
+      total += size.getValue();
+      if (size.getValue() > Reading.VALUE_BYTES_MAX) {
+        causes.put(size.getKey(), Reading.Defect.TOO_LARGE.cause());
+      } else if (total > TOTAL_BYTES_MAX && failures.get() > 1) {
+        causes.put(size.getKey(), "its value does not fit into one message with the others");
       }
     }
   }
 
-  private void probe(Variable variable, AddressSpace space) throws ServerException {
+  private int size(Variable variable, AddressSpace space) throws ServerException {
     try {
-      if (space.isOversized(variable.nodeId())) {
-        paths.add(variable.path());
-      }
+      return Math.max(0, space.answerBytes(variable.nodeId()) - OVERHEAD_BYTES);
     } catch (ServerException e) {
       if (e.kind() == ServerException.Kind.TOO_LARGE) {
-        paths.add(variable.path());
+        causes.put(variable.path(), Reading.Defect.TOO_LARGE.cause());
+      } else if (lastUnreadable.equals(variable.path())) {
+        causes.put(variable.path(), "its value cannot be read");
       }
+      lastUnreadable = variable.path();
       throw e;
     }
+  }
+
+  /** Moves the known culprits of a search to its rejected variables. */
+  void reject(VariableSearch.Result search) {
+    causes.forEach(
+        (path, cause) -> {
+          if (search.found().remove(path) != null) {
+            search.rejected().put(path, cause + ". LOAD CONFIGURATION tries it again");
+          }
+        });
   }
 }

@@ -3,6 +3,7 @@ package io.sluice.datanode.collector;
 import io.sluice.datanode.collector.config.CollectorSettings;
 import io.sluice.datanode.collector.core.Batch;
 import io.sluice.datanode.collector.core.ClockOffsets;
+import io.sluice.datanode.collector.core.EdgeClock;
 import io.sluice.datanode.collector.core.Notification;
 import io.sluice.datanode.collector.core.Progress;
 import io.sluice.datanode.collector.core.Recorder;
@@ -32,6 +33,9 @@ final class Subscriber {
   private static final int BATCH_SAMPLES = 10_000;
   private static final int SKIPPED_MAX = 1_000;
 
+  /** New settings wait this long for a backlog. They may be the only way to end it. */
+  private static final long CHANGE_WAIT_MS = 60_000;
+
   private final CollectorContext context;
   private final ServerSession server;
   private final Ledger ledger;
@@ -48,6 +52,7 @@ final class Subscriber {
   private boolean uncommitted;
   private long measuredAtMs;
   private long silentMs;
+  private long changeDueMs = Long.MAX_VALUE;
 
   Subscriber(CollectorContext context, CollectorSettings settings, ServerSession server) {
     this.context = context;
@@ -90,6 +95,7 @@ final class Subscriber {
   private void subscribe() throws IOException {
     Subscription.Host searched = host;
     VariableSearch.Result variables = items.find(settings);
+    context.oversized().probe(variables, server.addressSpace());
     measure();
     long since = recorder.now();
     Subscription created = items.subscribe(variables, searched);
@@ -114,6 +120,9 @@ final class Subscriber {
 
   /** Applies settings that need no other connection. */
   void reload(CollectorSettings fresh) {
+    if (!fresh.nodes().equals(settings.nodes()) || !fresh.terms().equals(settings.terms())) {
+      changeDueMs = Math.min(changeDueMs, context.clock().nowMs() + CHANGE_WAIT_MS);
+    }
     settings = fresh;
     items.reload(fresh);
   }
@@ -225,7 +234,9 @@ final class Subscriber {
     if (silent) {
       throw lost("the subscription has missed three keep-alives");
     }
-    if (received && isCaughtUp() && !ledger.subscription().terms().equals(settings.terms())) {
+    if (isCaughtUp()
+        ? received && !ledger.subscription().terms().equals(settings.terms())
+        : context.clock().nowMs() > changeDueMs && recorder.progress().lagsAt(recorder.now())) {
       throw lost("the settings have changed");
     }
     // Items are removed only when their queued values have arrived.
@@ -237,6 +248,7 @@ final class Subscriber {
       measure();
       requireSameNamespaces();
       items.update(variables.get(), host);
+      changeDueMs = Long.MAX_VALUE;
     }
   }
 
@@ -254,26 +266,26 @@ final class Subscriber {
   private void measure() throws IOException {
     commit();
     ServerSession.Status status;
-    long edgeTime;
+    EdgeClock.Comparison clocks;
     long roundTripMs;
     int attempts = 0;
     // The delay of an answer would become part of a new offset.
     do {
       long startMs = context.clock().nowMs();
       status = server.status();
-      edgeTime = context.edgeTime();
+      clocks = context.compare(status.time());
       measuredAtMs = context.clock().nowMs();
       roundTripMs = measuredAtMs - startMs;
     } while (roundTripMs > ROUND_TRIP_MS_MAX
-        && recorder.changesOffset(status.time(), edgeTime)
+        && recorder.changesOffset(clocks)
         && ++attempts < MEASUREMENTS_MAX);
     if (roundTripMs * Ticks.MS > ClockOffsets.TOLERANCE / 2) {
       throw new ServerException(
           ServerException.Kind.CONNECTION, "the answer of the server has arrived too late");
     }
     host = status.host();
-    recorder.measure(status.time(), edgeTime);
-    context.status().measured(status.time(), edgeTime);
+    recorder.measure(clocks);
+    context.status().measured(clocks, recorder.now());
     ledger.commit();
   }
 

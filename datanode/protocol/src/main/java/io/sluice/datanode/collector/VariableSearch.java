@@ -34,7 +34,7 @@ import org.apache.tsfile.enums.TSDataType;
  */
 public final class VariableSearch {
   public static final int VARIABLES_MAX = 50_000;
-  public static final String NO_MATCH = "no variable matches this pattern";
+  public static final String NO_MATCH = "no variable matches this pattern. For a folder, add /**";
 
   private static final int NODES_MAX = 200_000;
   private static final int NODES_PER_STEP = 500;

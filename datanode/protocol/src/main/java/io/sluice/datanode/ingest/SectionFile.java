@@ -20,6 +20,7 @@ public abstract class SectionFile {
   private final String example;
   private final List<String> mistakes = new ArrayList<>();
   private int headingLine;
+  private int mistakeLine;
 
   /** False before the first heading and after an invalid one. */
   private boolean inSection;
@@ -85,12 +86,16 @@ public abstract class SectionFile {
       try {
         end();
       } catch (IllegalArgumentException e) {
-        report(headingLine, e);
+        // After a mistake in one of its lines, a section would seem incomplete too.
+        if (mistakeLine < headingLine) {
+          report(headingLine, e);
+        }
       }
     }
   }
 
   private void report(int number, IllegalArgumentException mistake) {
+    mistakeLine = number;
     if (mistakes.size() < MISTAKES_MAX) {
       mistakes.add(
           "line " + number + ": " + LogText.sanitize(mistake.getMessage(), MISTAKE_CHARS_MAX));

@@ -34,6 +34,12 @@ class CollectorHistoriesTest {
         .allMatch(one -> Objects.equals(plant.points(one.variable()).get(one.atMs()), one.value()));
   }
 
+  private void assertLossLiesInGaps() {
+    assertThat(plant.missing(startMs, plant.plc.nowMs - 5_000))
+        .isNotEmpty()
+        .allMatch(plant::isInGap);
+  }
+
   private String cause() {
     return plant.status.info(1).getCause();
   }
@@ -71,6 +77,61 @@ class CollectorHistoriesTest {
   }
 
   @Test
+  void aClockThatStopsDuringAPowerCutDoesNotHideIt() throws Exception {
+    start(FakePlc.Traits.CAPABLE);
+    plant.edgeErrorMs = -HOUR_MS;
+    plant.restartEdge(HOUR_MS);
+    plant.run(30);
+    assertLossLiesInGaps();
+    startMs += HOUR_MS + 5_000;
+    assertTrueTimes();
+  }
+
+  @Test
+  void aStartWithTwoWrongClocksErasesNoGap() throws Exception {
+    start(FakePlc.Traits.CAPABLE);
+    plant.plc.restart();
+    plant.run(100);
+    plant.edgeErrorMs = -plant.plc.nowMs;
+    plant.plc.clockErrorMs = -100_000 * HOUR_MS;
+    plant.plc.restart();
+    plant.restartEdge(60_000);
+    plant.run(10);
+    plant.edgeErrorMs = 0;
+    plant.run(30);
+    assertLossLiesInGaps();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anOffsetFromAWrongEdgeClockEndsWithIt(boolean restarts) throws Exception {
+    start(FakePlc.Traits.CAPABLE);
+    plant.plc.clockErrorMs = -300_000;
+    plant.edgeErrorMs = 9_000 * HOUR_MS;
+    plant.run(20);
+    plant.edgeErrorMs = 0;
+    if (restarts) {
+      plant.restartEdge(0);
+    }
+    plant.run(20);
+    startMs = plant.plc.nowMs;
+    plant.run(20);
+    assertTrueTimes();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"clock = edge", "clock = server"})
+  void aSmallStepBackDuringAnOutageReplacesNoPoint(String clock) throws Exception {
+    start(FakePlc.Traits.CAPABLE, clock);
+    plant.run(50);
+    plant.cutLink(100_000);
+    plant.run(10);
+    plant.plc.clockErrorMs = -30_000;
+    plant.run(150);
+    assertThat(plant.missing(startMs, plant.plc.nowMs - 5_000)).isEmpty();
+  }
+
+  @Test
   void timeThatAnUncorrectedClockRepeatsIsAGap() throws Exception {
     start(FakePlc.Traits.CAPABLE, "clock = server");
     plant.run(200);
@@ -84,15 +145,15 @@ class CollectorHistoriesTest {
   }
 
   @Test
-  void ofValuesWithOneTimestampTheLaterWinsAndIsCounted() throws Exception {
+  void valuesWithOneTimestampAreAllStoredAndCounted() throws Exception {
     start(FakePlc.Traits.CAPABLE);
     for (long value : List.of(-2L, -3L, -4L)) {
       plant.plc.variables.put(
           "constant", new FakePlc.Change("constant", value, 0, startMs * Ticks.MS));
       plant.run(3);
     }
-    assertThat(plant.points("constant").values()).containsExactly(-1L, -4L);
-    assertThat(plant.status.info(1).getReplacedValues()).isEqualTo(2);
+    assertThat(plant.points("constant").values()).containsExactly(-1L, -2L, -3L, -4L);
+    assertThat(plant.status.info(1).getRetimedValues()).isEqualTo(2);
     assertThat(cause()).contains("time = server", "Objects/constant");
   }
 

@@ -102,8 +102,8 @@ final class FakeSession implements ServerSession, AddressSpace {
   }
 
   @Override
-  public boolean isOversized(String nodeId) {
-    return false;
+  public int answerBytes(String nodeId) {
+    return 0;
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.sluice.datanode.collector.config.CollectorSettings;
 import io.sluice.datanode.collector.config.CollectorsParser;
 import io.sluice.datanode.collector.config.ServerAccess;
 import io.sluice.datanode.collector.core.Batch;
+import io.sluice.datanode.collector.core.EdgeClock;
 import io.sluice.datanode.collector.core.Progress;
 import io.sluice.datanode.collector.core.Subscription;
 import io.sluice.datanode.collector.core.Ticks;
@@ -87,6 +88,7 @@ final class SimulatedPlant implements SeriesStore, StateStore {
                 this,
                 status,
                 new OversizedValues(),
+                new EdgeClock(),
                 this::runWithoutFaults,
                 100,
                 TimePrecision.MILLISECOND,

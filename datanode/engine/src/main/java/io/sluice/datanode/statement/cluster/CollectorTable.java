@@ -19,7 +19,7 @@ final class CollectorTable {
             .columns(TSDataType.INT32, "NodeID")
             .text("State", "Url", "Path")
             .columns(TSDataType.INT32, "Variables", "Rejected")
-            .columns(TSDataType.INT64, "Values", "Replaced", "ClockOffsetMs", "BufferSeconds")
+            .columns(TSDataType.INT64, "Values", "Retimed", "ClockOffsetMs", "BufferSeconds")
             .text("ConfirmedUntil", "GapStart", "GapEnd", "Cause");
     for (CollectorInfo one : collectors) {
       table.row(
@@ -31,7 +31,7 @@ final class CollectorTable {
           one.getVariables(),
           one.getRejected(),
           one.getStoredValues(),
-          one.getReplacedValues(),
+          one.getRetimedValues(),
           one.isSetClockOffsetMs() ? one.getClockOffsetMs() : null,
           one.isSetBufferSeconds() ? one.getBufferSeconds() : null,
           one.isSetConfirmedAtMs() ? ShownTime.of(one.getConfirmedAtMs(), zone) : null,

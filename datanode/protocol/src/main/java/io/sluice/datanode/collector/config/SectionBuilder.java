@@ -57,6 +57,7 @@ public final class SectionBuilder {
     try {
       require(given.add(key) || key.equals(NODES), "it is set twice");
       require(!value.isEmpty(), "the value is missing");
+      require(!value.startsWith("\"") && !value.startsWith("'"), "write the value without quotes");
       switch (key) {
         case "url" -> url = url(value);
         case "security" -> encrypted = isFirst(value, "encrypt", "none");

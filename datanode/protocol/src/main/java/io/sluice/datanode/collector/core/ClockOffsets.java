@@ -29,18 +29,14 @@ public record ClockOffsets(List<Long> recent, long changedAt) {
    */
   ClockOffsets measured(long serverTime, long edgeTime, long latest) {
     long difference = edgeTime - serverTime;
-    long floor = latest - 2 * TOLERANCE;
     long offset;
-    if (Math.abs(difference - present()) <= TOLERANCE) {
+    if (edgeTime == Ticks.NONE) {
+      // An offset from before a reset of the server's clock could lead into the stored points.
+      offset = serverTime + present() >= latest - TOLERANCE ? present() : 0;
+    } else if (Math.abs(difference - present()) <= TOLERANCE) {
       offset = present();
-    } else if (Math.abs(difference) <= TOLERANCE) {
-      offset = 0;
-    } else if (edgeTime != Ticks.NONE && edgeTime >= floor) {
-      offset = difference;
     } else {
-      // After a power cut, the edge's clock can be in the past. Following it would replace stored
-      // points.
-      offset = serverTime + present() >= floor ? present() : 0;
+      offset = Math.abs(difference) <= TOLERANCE ? 0 : difference;
     }
     return offset == present()
         ? this

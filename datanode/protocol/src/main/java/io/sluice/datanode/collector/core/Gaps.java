@@ -50,13 +50,16 @@ public record Gaps(
     return isOpen() && offlineFrom <= time ? this : mark(time, /* online= */ false, last);
   }
 
-  /** Sets the earliest end of the open gap. */
-  Gaps endingAt(long time) {
-    return new Gaps(offlineFrom, time, last, marked, unwritten);
+  /**
+   * Moves the open gap far into the past. Of the marks that then lie ahead, only its own follows
+   * later changes.
+   */
+  Gaps restartAt(long start, long end) {
+    return new Gaps(offlineFrom, end, last, List.of(offlineFrom), unwritten).extendBackTo(start);
   }
 
   Gaps extendTo(long time) {
-    return endingAt(Math.max(time, lostUntil));
+    return new Gaps(offlineFrom, Math.max(time, lostUntil), last, marked, unwritten);
   }
 
   /** Ends the gap if all values from its end up to this time are stored. */

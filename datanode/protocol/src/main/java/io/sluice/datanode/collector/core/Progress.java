@@ -22,6 +22,11 @@ public record Progress(
   public static final Progress NONE =
       new Progress(0, Phase.ENDED, 0, Ticks.NONE, Ticks.NONE, 0, ClockOffsets.NONE, Gaps.NONE);
 
+  /** Returns whether the server has had a backlog for more than a minute. */
+  public boolean lagsAt(long now) {
+    return roundStart != Ticks.NONE && now - confirmed > 60 * Ticks.SECOND;
+  }
+
   /** The names are stored. */
   public enum Phase {
     INTACT,

@@ -24,6 +24,7 @@ public final class Recorder {
 
   private final Options options;
   private final Samples samples;
+  private final EdgeClock edgeClock;
 
   /** Null before the first one. */
   private Subscription subscription;
@@ -47,13 +48,16 @@ public final class Recorder {
   public interface Listener {
     void overflowed(Variable variable);
 
-    void replaced(Variable variable);
-
-    void implausible(Variable variable);
+    void retimed(Variable variable);
   }
 
   public Recorder(
-      Progress saved, Optional<Subscription> granted, Options options, Listener listener) {
+      Progress saved,
+      Optional<Subscription> granted,
+      Options options,
+      EdgeClock edgeClock,
+      Listener listener) {
+    this.edgeClock = edgeClock;
     this.options = options;
     samples = new Samples(options, listener);
     granted.ifPresent(this::change);
@@ -103,24 +107,28 @@ public final class Recorder {
     return published < latest() - JITTER || Math.abs(published - now) > ClockOffsets.TOLERANCE / 2;
   }
 
-  public boolean changesOffset(long serverTime, long edgeTime) {
-    return options.correctsClock()
-        && !offsets.measured(serverTime, edgeTime, latest()).equals(offsets);
+  public boolean changesOffset(EdgeClock.Comparison clocks) {
+    return !offsetsAfter(clocks).equals(offsets);
   }
 
-  /** Applies a simultaneous reading of both clocks. That of the edge is NONE if it is not set. */
-  public void measure(long serverTime, long edgeTime) {
-    if (options.correctsClock()) {
-      offsets = offsets.measured(serverTime, edgeTime, latest());
-    }
-    now = serverTime + offsets.present();
+  private ClockOffsets offsetsAfter(EdgeClock.Comparison clocks) {
+    return options.correctsClock()
+        ? offsets.measured(
+            clocks.server(), edgeClock.estimate(clocks, offsets.present(), latest()), latest())
+        : offsets;
+  }
+
+  public void measure(EdgeClock.Comparison clocks) {
+    offsets = offsetsAfter(clocks);
+    now = clocks.server() + offsets.present();
     long overlap = latest() - now;
     if (overlap > JITTER) {
       // New points can now replace stored ones, so the repeated time is a gap.
+      long start = now - delay - (subscription == null ? 0 : subscription.timing().keepAlive());
       gaps =
-          gaps.extendBackTo(
-              now - delay - (subscription == null ? 0 : subscription.timing().keepAlive()));
-      gaps = overlap > OVERLAP_MAX ? gaps.endingAt(now) : gaps.extendTo(latest() + delay);
+          overlap > OVERLAP_MAX
+              ? gaps.open(settled()).restartAt(start, now)
+              : gaps.extendBackTo(start).extendTo(latest() + delay);
       confirmed = now;
       roundStart = Ticks.NONE;
       samples.retain(Set.of());
@@ -208,7 +216,11 @@ public final class Recorder {
   /** A queue of one has no overflow flag, so a pause that is longer than the queues is a gap. */
   private void beginRound(long published) {
     roundStart = published;
-    if (published - confirmed > Math.max(buffer, subscription.timing().keepAlive() * 3 / 2)) {
+    if (published - confirmed > subscription.timing().lifetime()) {
+      // The subscription would have expired, so the time has jumped.
+      gaps = gaps.open(settled()).extendTo(published);
+    } else if (published - confirmed
+        > Math.max(buffer, subscription.timing().keepAlive() * 3 / 2)) {
       gaps = gaps.open(settled()).extendTo(published - Math.max(0, buffer - samplingDelay));
     }
   }
@@ -233,7 +245,7 @@ public final class Recorder {
             .filter(one -> subscription.items().containsKey(one.handle()))
             .toList();
     known.forEach(samples::count);
-    var window = new Samples.Window(confirmed - samplingDelay, now, published, offsets);
+    var window = new Samples.Window(settled(), confirmed, published, now, offsets);
     Map<Integer, Subscription.Item> changed = new HashMap<>();
     long lag = 0;
     for (Reading reading : known) {
@@ -250,7 +262,7 @@ public final class Recorder {
       }
       // The clock of a source can differ from that of its server.
       if (!initial) {
-        lag = Math.max(lag, confirmed - time);
+        lag = time == Ticks.NONE ? lag : Math.max(lag, confirmed - time);
       } else if (gaps.isOpen()) {
         gaps = gaps.extendTo(Math.min(time, now + ClockOffsets.TOLERANCE));
       }

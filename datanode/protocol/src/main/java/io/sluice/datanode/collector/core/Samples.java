@@ -4,23 +4,34 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.apache.tsfile.utils.Binary;
 
 /**
  * Gives the readings of one subscription their timestamps, and marks where a queue has overflowed.
+ * A reading gets a later timestamp than its predecessor, so that it replaces no point.
  */
 final class Samples {
+  /** A longer value is not kept for a comparison. */
+  private static final int COMPARED_BYTES_MAX = 256;
+
   private final Recorder.Options options;
   private final Recorder.Listener listener;
   private final Map<Integer, Track> tracks = new HashMap<>();
 
-  /** The times between which the server has sampled the values of a message. */
-  record Window(long start, long end, long published, ClockOffsets offsets) {}
+  /**
+   * The server has sampled the values of a message after {@code confirmed}, and their timestamps
+   * should follow {@code settled}.
+   */
+  record Window(long settled, long confirmed, long published, long now, ClockOffsets offsets) {}
 
-  /** The latest sample of an item. */
+  /** The latest times of an item on this connection. */
   private static final class Track {
     long time = Ticks.NONE;
-    long sourceTime = Ticks.NONE;
-    int valueHash;
+    long serverTime = Ticks.NONE;
+
+    /** Null if it is unknown. */
+    Reading last;
+
     int inMessage;
   }
 
@@ -39,53 +50,87 @@ final class Samples {
     return tracks.get(reading.handle()).inMessage > 0;
   }
 
-  /** Adds a reading to a batch, and returns its time. */
+  /** Adds a reading to a batch, and returns its time, or NONE if it repeats its predecessor. */
   long add(Reading reading, Subscription.Item item, boolean initial, Window window, Batch batch) {
     Track track = tracks.get(reading.handle());
-    long exact =
-        initial
-            ? Math.max(item.since(), plausibleTime(preferredTime(reading), track, window))
-            : laterTime(reading, item, track, window);
-    long time = exact - Math.floorMod(exact, options.step());
     // Not every server sets the flag, so a full queue counts as an overflow too.
-    if (reading.overflow() || (item.queueSize() > 1 && track.inMessage >= item.queueSize())) {
+    boolean overflow =
+        reading.overflow() || (item.queueSize() > 1 && track.inMessage >= item.queueSize());
+    track.inMessage = 0;
+    if (track.time > window.now + ClockOffsets.TOLERANCE && preferredTime(reading) <= window.now) {
+      // One timestamp from the future must not displace all later ones.
+      track.time = Ticks.NONE;
+      track.serverTime = Ticks.NONE;
+    }
+    if (!overflow && repeats(reading, track.last)) {
+      return Ticks.NONE;
+    }
+    long time =
+        initial
+            ? Math.max(rounded(item.since()), plausibleTime(preferredTime(reading), track, window))
+            : laterTime(reading, item, track, window);
+    if (overflow) {
       listener.overflowed(item.variable());
-      var hole = new Batch.Hole(item.variable(), Math.min(item.since(), window.start), time);
+      var hole = new Batch.Hole(item.variable(), Math.min(item.since(), window.settled), time);
       if (track.time == Ticks.NONE) {
         batch.holes().add(hole);
       } else {
         hole.markAfter(track.time, options.step()).ifPresent(batch.samples()::add);
       }
     }
-    int valueHash = Objects.hashCode(reading.value());
-    if (time == track.time && valueHash != track.valueHash && reading.type() != null) {
-      listener.replaced(item.variable());
-    }
     batch
         .samples()
         .add(
             new Batch.Sample(
                 item.variable(), time, reading.type(), reading.value(), reading.quality()));
-    track.time = time;
-    track.sourceTime = reading.sourceTime();
-    track.valueHash = valueHash;
-    track.inMessage = 0;
+    track.time = Math.max(track.time, time);
+    track.serverTime = Math.max(track.serverTime, reading.serverTime());
+    track.last =
+        reading.value() instanceof Binary bytes && bytes.getLength() > COMPARED_BYTES_MAX
+            ? null
+            : reading;
     return time;
   }
 
+  private static boolean repeats(Reading reading, Reading last) {
+    return last != null
+        && reading.sourceTime() == last.sourceTime()
+        && reading.quality() == last.quality()
+        && Objects.equals(reading.value(), last.value());
+  }
+
   private long laterTime(Reading reading, Subscription.Item item, Track track, Window window) {
+    boolean known = track.time != Ticks.NONE;
+    long previous = known ? track.time : window.settled;
     long preferred = preferredTime(reading);
-    // A variable that turns bad often keeps the timestamp of its last good value.
-    boolean outdated = reading.type() == null && preferred == track.sourceTime;
-    long time = outdated ? Ticks.NONE : plausibleTime(preferred, track, window);
-    if (time != Ticks.NONE) {
+    long time = plausibleTime(preferred, track, window);
+    if (time > previous
+        || ((known || time > item.since()) && isLateOnPurpose(reading, time, track, window))) {
       return time;
     }
-    if (preferred != Ticks.NONE && reading.type() != null) {
-      listener.implausible(item.variable());
+    // A change of quality can keep its timestamp, and some servers repeat all values after a
+    // reconnection.
+    if (known
+        && preferred != Ticks.NONE
+        && reading.type() != null
+        && (track.last == null || track.last.quality() == reading.quality())) {
+      listener.retimed(item.variable());
     }
     time = plausibleTime(reading.serverTime(), track, window);
-    return Math.max(time == Ticks.NONE ? window.published : time, track.time + options.step());
+    return Math.max(
+        time == Ticks.NONE ? rounded(window.published) : time,
+        (known ? previous : rounded(window.confirmed)) + options.step());
+  }
+
+  /** Without corrections, a gateway may deliver old values, as long as its own clock advances. */
+  private boolean isLateOnPurpose(Reading reading, long time, Track track, Window window) {
+    return !options.correctsClock()
+        && time != Ticks.NONE
+        && time != track.time
+        && (track.last == null || reading.sourceTime() != track.last.sourceTime())
+        && (reading.serverTime() == Ticks.NONE
+            || (reading.serverTime() >= Math.max(track.serverTime, window.settled)
+                && rounded(reading.serverTime()) > time));
   }
 
   private long preferredTime(Reading reading) {
@@ -95,13 +140,18 @@ final class Samples {
   }
 
   private long plausibleTime(long time, Track track, Window window) {
-    return options.correctsClock()
-        ? window.offsets.correct(
-            time,
-            window.start - ClockOffsets.TOLERANCE,
-            window.end + ClockOffsets.TOLERANCE,
-            Math.max(track.time, window.start))
-        : time;
+    return rounded(
+        options.correctsClock()
+            ? window.offsets.correct(
+                time,
+                window.settled - ClockOffsets.TOLERANCE,
+                window.now + ClockOffsets.TOLERANCE,
+                Math.max(track.time, window.settled))
+            : time);
+  }
+
+  private long rounded(long time) {
+    return time == Ticks.NONE ? time : time - Math.floorMod(time, options.step());
   }
 
   /** Forgets the latest samples, except for those of some handles. */

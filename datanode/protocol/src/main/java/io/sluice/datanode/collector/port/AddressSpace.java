@@ -30,6 +30,6 @@ public interface AddressSpace {
   /** Reads EngineeringUnits properties. A text is empty if there is no unit. */
   List<String> units(List<String> nodeIds) throws ServerException;
 
-  /** Reads a value, and returns whether it is too large to store. */
-  boolean isOversized(String nodeId) throws ServerException;
+  /** Reads a value, and returns the size of the answer. No other request may be under way. */
+  int answerBytes(String nodeId) throws ServerException;
 }

@@ -14,7 +14,7 @@ public final class ServerException extends IOException {
     REFUSED,
     /** It subscribes again. */
     SUBSCRIPTION_LOST,
-    /** It looks for oversized values, and subscribes again without them. */
+    /** It looks for oversized or malformed values, and subscribes again without them. */
     TOO_LARGE
   }
 

@@ -1,5 +1,7 @@
 package io.sluice.datanode.collector.state;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.file.FileTrouble;
 import io.sluice.datanode.collector.core.Progress;
@@ -18,7 +20,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.slf4j.Logger;
@@ -31,6 +35,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class StateFiles implements StateStore {
   private static final Logger LOG = LoggerFactory.getLogger(StateFiles.class);
+  private static final String DIRECTORY = "collectors";
+  private static final String PROGRESS = "progress";
   private static final int VERSION = 1;
   private static final int HEADER_BYTES = 2 * Integer.BYTES;
   private static final int BLOCK_BYTES = 4_096;
@@ -41,7 +47,7 @@ public final class StateFiles implements StateStore {
   private Optional<Subscription> subscription;
   private boolean allocated;
 
-  private record Block(long serial, Progress progress, String ticket) {}
+  private record Block(long serial, Progress progress, String ticket, String path) {}
 
   @FunctionalInterface
   private interface Encoder {
@@ -53,23 +59,54 @@ public final class StateFiles implements StateStore {
     T read(DataInput in) throws IOException;
   }
 
-  /** Reads the files. Damaged ones count as missing, which leads to a new subscription. */
-  public StateFiles(Path directory) {
-    progressFile = directory.resolve("progress");
+  /**
+   * Reads the state of the collector with a path. Damaged files count as missing, which leads to a
+   * new subscription.
+   */
+  public static StateFiles of(Path systemDirectory, String path) {
+    return new StateFiles(
+        systemDirectory
+            .resolve(DIRECTORY)
+            .resolve(UUID.nameUUIDFromBytes(path.getBytes(UTF_8)).toString()),
+        path);
+  }
+
+  /** Returns the paths of the collectors whose end is not recorded in their series. */
+  public static List<String> unfinishedPaths(Path systemDirectory) {
+    try (Stream<Path> directories = Files.list(systemDirectory.resolve(DIRECTORY))) {
+      return directories
+          .flatMap(one -> latestIn(read(one.resolve(PROGRESS))).stream())
+          .filter(
+              block ->
+                  !block.progress.gaps().isOpen() || !block.progress.gaps().unwritten().isEmpty())
+          .map(Block::path)
+          .toList();
+    } catch (IOException e) {
+      LOG.debug("There is no state of collectors", e);
+      return List.of();
+    }
+  }
+
+  private static Optional<Block> latestIn(byte[] blocks) {
+    return Stream.of(0, BLOCK_BYTES)
+        .flatMap(
+            offset ->
+                decode(
+                    blocks,
+                    offset,
+                    in ->
+                        new Block(
+                            in.readLong(), StateCodec.readProgress(in), in.readUTF(), in.readUTF()))
+                    .stream())
+        .max(Comparator.comparingLong(Block::serial));
+  }
+
+  StateFiles(Path directory, String path) {
+    progressFile = directory.resolve(PROGRESS);
     subscriptionFile = directory.resolve("subscription");
     byte[] blocks = read(progressFile);
     allocated = blocks.length == 2 * BLOCK_BYTES;
-    latest =
-        Stream.of(0, BLOCK_BYTES)
-            .flatMap(
-                offset ->
-                    decode(
-                        blocks,
-                        offset,
-                        in -> new Block(in.readLong(), StateCodec.readProgress(in), in.readUTF()))
-                        .stream())
-            .max(Comparator.comparingLong(Block::serial))
-            .orElse(new Block(0, Progress.NONE, ""));
+    latest = latestIn(blocks).orElse(new Block(0, Progress.NONE, "", path));
     subscription = decode(read(subscriptionFile), 0, StateCodec::readSubscription);
     if ((latest.serial == 0 && blocks.length > 0)
         || (subscription.isEmpty() && Files.exists(subscriptionFile))) {
@@ -96,7 +133,7 @@ public final class StateFiles implements StateStore {
 
   @Override
   public void save(Progress progress) throws IOException {
-    write(new Block(latest.serial + 1, progress, latest.ticket));
+    write(new Block(latest.serial + 1, progress, latest.ticket, latest.path));
   }
 
   @Override
@@ -111,7 +148,10 @@ public final class StateFiles implements StateStore {
   public void saveTicket(String ticket) throws IOException {
     write(
         new Block(
-            latest.serial + 1, latest.progress, ticket.length() <= BLOCK_BYTES / 2 ? ticket : ""));
+            latest.serial + 1,
+            latest.progress,
+            ticket.length() <= BLOCK_BYTES / 2 ? ticket : "",
+            latest.path));
   }
 
   private void write(Block block) throws IOException {
@@ -124,6 +164,7 @@ public final class StateFiles implements StateStore {
                       out.writeLong(block.serial);
                       StateCodec.write(out, block.progress);
                       out.writeUTF(block.ticket);
+                      out.writeUTF(block.path);
                     }));
     if (allocated && Files.exists(progressFile)) {
       try (FileChannel file = FileChannel.open(progressFile, StandardOpenOption.WRITE)) {

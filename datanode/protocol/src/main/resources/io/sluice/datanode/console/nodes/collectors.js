@@ -1,7 +1,8 @@
 /** @file The OPC UA collectors of the cluster. */
 import { may } from "../app/access.js";
 import { selectRows } from "../app/api.js";
-import { badge, section } from "../ui/controls.js";
+import { badge, definitions, section } from "../ui/controls.js";
+
 import { formatCount, formatDuration, formatUtc, parseUtc } from "../ui/format.js";
 import { Table } from "../ui/table.js";
 
@@ -52,7 +53,6 @@ const COLUMNS = [
     cell: (row) => row.BufferSeconds && formatDuration(Number(row.BufferSeconds)),
   },
   { title: "Last gap", cell: lastGap },
-  { title: "Note", style: "wrap", cell: (row) => row.Cause },
 ];
 
 /**
@@ -70,5 +70,14 @@ export async function loadCollectors(signal) {
  */
 export function collectorsSection(redraw) {
   const table = new Table({ label: "Collectors", columns: COLUMNS, redraw });
-  return (/** @type {Row[]} */ rows) => section("OPC UA collectors", table.view(rows));
+  return (/** @type {Row[]} */ rows) =>
+    section(
+      "OPC UA collectors",
+      table.view(rows),
+      rows.some((row) => row.Cause) &&
+        definitions(
+          "facts",
+          rows.map((row) => [row.Name ?? "", row.Cause || null]),
+        ),
+    );
 }

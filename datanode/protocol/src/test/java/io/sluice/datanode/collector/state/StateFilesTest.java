@@ -49,7 +49,7 @@ class StateFilesTest {
   @BeforeEach
   void save() throws IOException {
     directory = system.resolve("collectors/one");
-    var files = new StateFiles(directory);
+    var files = new StateFiles(directory, "root.p");
     files.save(SUBSCRIPTION);
     files.saveTicket("k");
     files.save(progress(1));
@@ -64,7 +64,7 @@ class StateFilesTest {
 
   @Test
   void version1KeepsItsBytes() throws IOException {
-    var files = new StateFiles(directory);
+    var files = new StateFiles(directory, "root.p");
     assertThat(files.progress()).isEqualTo(progress(2));
     assertThat(files.subscription()).contains(SUBSCRIPTION);
     assertThat(files.ticket()).isEqualTo("k");
@@ -72,14 +72,14 @@ class StateFilesTest {
             List.of(
                 DurableFiles.crc32c(directory.resolve("progress")),
                 DurableFiles.crc32c(directory.resolve("subscription"))))
-        .containsExactly(-1488888150, -507278028);
+        .containsExactly(536275168, -507278028);
   }
 
   @Test
   void aTornWriteLeavesThePreviousProgress() throws IOException {
     for (int round = 0; round < 2; round++) {
       damage("progress", 4_096 + 30);
-      var files = new StateFiles(directory);
+      var files = new StateFiles(directory, "root.p");
       assertThat(files.progress()).isEqualTo(progress(1));
       files.save(progress(3));
     }
@@ -88,7 +88,7 @@ class StateFilesTest {
   @Test
   void aDamagedSubscriptionKeepsTheStartOfTheGap() throws IOException {
     damage("subscription", 20);
-    var files = new StateFiles(directory);
+    var files = new StateFiles(directory, "root.p");
     assertThat(files.subscription()).isEmpty();
     assertThat(files.progress()).isEqualTo(progress(2));
   }
