@@ -12,6 +12,11 @@ abstract class CollectorCases extends ConsoleSteps {
 
   @Test
   void theNodesPageShowsTheStateOfACollector() throws Exception {
+    // The cases of the Pipes page kill the edge.
+    if (!fleet.edge(1).alive()) {
+      fleet.edge(1).start();
+      logIn(fleet.edge(1), "root", "root");
+    }
     fleet.addPlc();
     open(fleet.edge(1), "nodes");
     browser.awaitText("[aria-label=Collectors]", "plc", "opc.tcp://127.0.0.1:");
