@@ -8,6 +8,7 @@ import io.sluice.common.sync.manage.ManagementBytes;
 import io.sluice.common.sync.manage.Outcome;
 import io.sluice.common.sync.manage.SenderStatus;
 import io.sluice.common.time.TimePrecision;
+import io.sluice.common.value.Fields;
 import io.sluice.confignode.core.metadata.Sender;
 import io.sluice.confignode.core.metadata.SenderHistory;
 import java.util.ArrayList;
@@ -187,9 +188,7 @@ record ManagedSender(
         .status()
         .filter(SenderStatus::isManaged)
         .ifPresent(
-            status ->
-                event.setContent(
-                    ManagementBytes.encode(out -> ManagementBytes.write(out, status))));
+            status -> event.setContent(Fields.encode(out -> ManagementBytes.write(out, status))));
     return event;
   }
 

@@ -11,6 +11,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.ManagementBytes;
 import io.sluice.common.sync.manage.SenderStatus;
+import io.sluice.common.value.Fields;
 import io.sluice.confignode.core.command.ManagementCommand;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.Pipe;
@@ -72,15 +73,14 @@ final class SenderDirectives {
     for (SenderContact contact : report.getContacts()) {
       Optional<Sender> row = contact.isSetReport() ? table.rowOf(contact) : Optional.empty();
       if (row.filter(this::isActive).isPresent()) {
-        SenderStatus status =
-            ManagementBytes.decode(contact.getReport(), ManagementBytes::readStatus);
+        SenderStatus status = Fields.decode(contact.getReport(), ManagementBytes::readStatus);
         histories.reported(row.get().key(), status, index().lastId());
         if (contact.isSetAnswers()) {
           keepAnswers(row.get(), contact.getAnswers());
         }
         if (status.isManaged() && bytes < REPLY_BYTES_MAX) {
           List<Directive> open = managed(row.get(), nowMs).toSend();
-          ByteBuffer reply = ManagementBytes.encode(out -> ManagementBytes.write(out, open));
+          ByteBuffer reply = Fields.encode(out -> ManagementBytes.write(out, open));
           replies.put(contact.getChannel(), reply);
           bytes += reply.remaining();
         }

@@ -13,6 +13,7 @@ import io.sluice.common.sync.BoxName;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.ManagementBytes;
 import io.sluice.common.sync.manage.ReceivedSetting;
+import io.sluice.common.value.Fields;
 import io.sluice.confignode.core.command.AcceptSettings;
 import io.sluice.confignode.core.command.ContinuousQueryCommand;
 import io.sluice.confignode.core.command.ManagementCommand;
@@ -39,7 +40,7 @@ abstract class ManagementCalls extends JoinCalls {
         leader -> {
           var scope = new SenderScope(wanted.getSenders(), wanted.getPipe());
           List<Directive> directives =
-              ManagementBytes.decode(wanted.getDirectives(), ManagementBytes::readDirectives);
+              Fields.decode(wanted.getDirectives(), ManagementBytes::readDirectives);
           ManagementCommand.Direct command = leader.senders().direct(scope, directives);
           leader.decide(command);
           long id = command.directives().get(0).id();
@@ -87,7 +88,7 @@ abstract class ManagementCalls extends JoinCalls {
         new AcceptSettings(
             settings.stream()
                 .map(TBaseHelper::byteBufferToByteArray)
-                .map(bytes -> ManagementBytes.decode(bytes, ReceivedSetting::read))
+                .map(bytes -> Fields.decode(bytes, ReceivedSetting::read))
                 .toList(),
             queries.stream().map(ManagementCalls::query).toList()));
   }
@@ -111,7 +112,7 @@ abstract class ManagementCalls extends JoinCalls {
                       new DirectivesInfo(
                           name,
                           BoxName.PIPE,
-                          ManagementBytes.encode(out -> ManagementBytes.write(out, settings)))));
+                          Fields.encode(out -> ManagementBytes.write(out, settings)))));
         },
         DirectivesResp::new);
   }
@@ -120,7 +121,7 @@ abstract class ManagementCalls extends JoinCalls {
     return new DirectivesInfo(
         stored.scope().senders(),
         stored.scope().pipe(),
-        ManagementBytes.encode(out -> ManagementBytes.write(out, List.of(stored.directive()))));
+        Fields.encode(out -> ManagementBytes.write(out, List.of(stored.directive()))));
   }
 
   @Override

@@ -13,8 +13,8 @@ import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.rpc.SpaceQuotaInfo;
 import io.sluice.common.sync.ManagedKind;
 import io.sluice.common.sync.SinkAttribute;
-import io.sluice.common.sync.manage.ManagementBytes;
 import io.sluice.common.sync.manage.ReceivedSetting;
+import io.sluice.common.value.Fields;
 import io.sluice.confignode.core.metadata.BackupsImage;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.Database;
@@ -157,7 +157,7 @@ public final class CatalogConverter {
         .map(
             one ->
                 new ReceivedSettingInfo(
-                    ManagementBytes.encode(one::write),
+                    Fields.encode(one::write),
                     image
                         .pipes()
                         .sinks()

@@ -19,6 +19,7 @@ import io.sluice.common.sync.manage.ManagementBytes;
 import io.sluice.common.sync.manage.Outcome;
 import io.sluice.common.sync.manage.Outcomes;
 import io.sluice.common.sync.manage.SenderStatus;
+import io.sluice.common.value.Fields;
 import io.sluice.confignode.core.command.Command;
 import io.sluice.confignode.core.command.ManagementCommand;
 import io.sluice.confignode.core.command.SaveSenders;
@@ -91,10 +92,10 @@ class SenderDirectivesTest {
             .setHeardAtMs(0)
             .setState(SenderState.ONLINE)
             .setCause("")
-            .setReport(ManagementBytes.encode(out -> ManagementBytes.write(out, status)));
+            .setReport(Fields.encode(out -> ManagementBytes.write(out, status)));
     var report = new SendersReport(0, List.of(contact), List.of(), List.of());
     table.report(report, new ClockReading(nowMs, nowMs));
-    return ManagementBytes.decode(
+    return Fields.decode(
         directives.answer(report, nowMs).get(name).array(), ManagementBytes::readDirectives);
   }
 

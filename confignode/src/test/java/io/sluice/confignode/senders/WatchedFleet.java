@@ -17,6 +17,7 @@ import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.ManagementBytes;
 import io.sluice.common.sync.manage.Outcomes;
 import io.sluice.common.sync.manage.SenderStatus;
+import io.sluice.common.value.Fields;
 import io.sluice.confignode.core.command.Command;
 import io.sluice.confignode.core.command.ProblemCommand;
 import io.sluice.confignode.core.metadata.ClusterImage;
@@ -86,7 +87,7 @@ final class WatchedFleet {
                 .setCause("")
                 .setBacklog(new SenderBacklog(0, 0, lagSeconds))
                 .setSummarySeconds(summarySeconds)
-                .setReport(ManagementBytes.encode(out -> ManagementBytes.write(out, report)))
+                .setReport(Fields.encode(out -> ManagementBytes.write(out, report)))
                 .setFindings(
                     problems.stream().map(code -> new FindingInfo(code.name(), "text")).toList()));
       }

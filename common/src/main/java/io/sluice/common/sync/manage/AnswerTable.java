@@ -1,5 +1,6 @@
 package io.sluice.common.sync.manage;
 
+import io.sluice.common.value.Fields;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -41,7 +42,7 @@ public record AnswerTable(List<String> columns, List<List<String>> rows) {
     for (int count = Math.min(rows.size(), ROWS_MAX); ; count = count * 7 / 8) {
       int from = keepLast ? rows.size() - count : 0;
       var part = new AnswerTable(columns, rows.subList(from, from + count));
-      if (ManagementBytes.encode(part::write).remaining() <= PLAIN_BYTES_MAX
+      if (Fields.encode(part::write).remaining() <= PLAIN_BYTES_MAX
           && part.encode().remaining() <= BYTES_MAX) {
         return part;
       }
@@ -61,10 +62,10 @@ public record AnswerTable(List<String> columns, List<List<String>> rows) {
   }
 
   private void write(DataOutput out) throws IOException {
-    ManagementBytes.writeTexts(out, columns);
+    Fields.writeTexts(out, columns);
     out.writeShort(rows.size());
     for (List<String> row : rows) {
-      ManagementBytes.writeTexts(out, row);
+      Fields.writeTexts(out, row);
     }
   }
 

@@ -4,16 +4,10 @@ import io.sluice.common.path.PathPattern;
 import io.sluice.common.path.PatternList;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.time.TimeRange;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
+import io.sluice.common.value.Fields;
 import java.io.DataInput;
-import java.io.DataInputStream;
 import java.io.DataOutput;
-import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,38 +23,6 @@ public final class ManagementBytes {
   static final int ITEMS_MAX = 1_000;
 
   private ManagementBytes() {}
-
-  /** Writes fields. */
-  public interface Writer {
-    /** Writes to a stream in memory. */
-    void write(DataOutput out) throws IOException;
-  }
-
-  /** Reads fields. */
-  public interface Reader<T> {
-    /** Throws if the bytes are malformed. */
-    T read(DataInput in) throws IOException;
-  }
-
-  /** Returns the bytes that a writer produces. */
-  public static ByteBuffer encode(Writer writer) {
-    var bytes = new ByteArrayOutputStream();
-    try {
-      writer.write(new DataOutputStream(bytes));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return ByteBuffer.wrap(bytes.toByteArray());
-  }
-
-  /** Reads bytes that this cluster has encoded. Malformed ones cause an unchecked exception. */
-  public static <T> T decode(byte[] bytes, Reader<T> reader) {
-    try {
-      return reader.read(new DataInputStream(new ByteArrayInputStream(bytes)));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
 
   public static void write(DataOutput out, List<Directive> directives) throws IOException {
     out.writeInt(directives.size());
@@ -152,23 +114,8 @@ public final class ManagementBytes {
         managedSelection, settings, readOutcomes(in), in.readLong(), in.readLong());
   }
 
-  static void writeTexts(DataOutput out, List<String> texts) throws IOException {
-    out.writeInt(texts.size());
-    for (String text : texts) {
-      out.writeUTF(text);
-    }
-  }
-
-  static <T> List<T> readList(DataInput in, Reader<T> item) throws IOException {
-    int count = in.readInt();
-    if (count < 0 || count > ITEMS_MAX) {
-      throw new IOException("a list has " + count + " items, but the limit is " + ITEMS_MAX);
-    }
-    List<T> items = new ArrayList<>();
-    while (items.size() < count) {
-      items.add(item.read(in));
-    }
-    return List.copyOf(items);
+  static <T> List<T> readList(DataInput in, Fields.Reader<T> item) throws IOException {
+    return Fields.readList(in, ITEMS_MAX, item);
   }
 
   private static <E> E withCode(int code, E[] values, ToIntFunction<E> codeOf) throws IOException {

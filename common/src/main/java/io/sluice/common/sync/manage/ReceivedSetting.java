@@ -1,6 +1,7 @@
 package io.sluice.common.sync.manage;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.value.Fields;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -50,13 +51,13 @@ public record ReceivedSetting(
   public void write(DataOutput out) throws IOException {
     out.writeUTF(sink);
     ManagementBytes.write(out, setting);
-    ManagementBytes.writeTexts(out, paths.stream().map(PathPattern::toString).toList());
+    Fields.writeTexts(out, paths.stream().map(PathPattern::toString).toList());
     out.writeInt(ttlRules.size());
     for (Map.Entry<String, Long> rule : ttlRules.entrySet()) {
       out.writeUTF(rule.getKey());
       out.writeLong(rule.getValue());
     }
-    ManagementBytes.writeTexts(out, queries);
+    Fields.writeTexts(out, queries);
   }
 
   public static ReceivedSetting read(DataInput in) throws IOException {

@@ -13,11 +13,11 @@ import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.rpc.UserInfo;
 import io.sluice.common.sync.ManagedKind;
 import io.sluice.common.sync.ManagedSelection;
-import io.sluice.common.sync.manage.ManagementBytes;
 import io.sluice.common.sync.manage.ReceivedSetting;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.ttl.DatabaseTtl;
 import io.sluice.common.ttl.TtlRules;
+import io.sluice.common.value.Fields;
 import io.sluice.storage.region.SharedLogPlace;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -171,7 +171,7 @@ public final class CatalogIndex {
 
     if (catalog.isSetReceived()) {
       for (ReceivedSettingInfo info : catalog.getReceived()) {
-        ReceivedSetting one = ManagementBytes.decode(info.getSetting(), ReceivedSetting::read);
+        ReceivedSetting one = Fields.decode(info.getSetting(), ReceivedSetting::read);
         received.put(
             one.setting().attribute(),
             new Received(one, ManagedSelection.parse(info.getManagedSelection())));

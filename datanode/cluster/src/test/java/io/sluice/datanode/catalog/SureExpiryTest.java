@@ -6,9 +6,9 @@ import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.DatabaseInfo;
 import io.sluice.common.rpc.ReceivedSettingInfo;
 import io.sluice.common.sync.manage.Directive;
-import io.sluice.common.sync.manage.ManagementBytes;
 import io.sluice.common.sync.manage.ReceivedSetting;
 import io.sluice.common.time.TrustedTime;
+import io.sluice.common.value.Fields;
 import io.sluice.storage.region.image.RegionImage;
 import java.util.List;
 import java.util.Map;
@@ -76,8 +76,7 @@ class SureExpiryTest {
             Map.of("root.**", ttlMs),
             List.of());
     catalog
-        .setReceived(
-            List.of(new ReceivedSettingInfo(ManagementBytes.encode(ttl::write), "root.**")))
+        .setReceived(List.of(new ReceivedSettingInfo(Fields.encode(ttl::write), "root.**")))
         .setReceivedTtlRules(ttl.ttlRules());
     pass(HOUR_MS);
   }

@@ -3,6 +3,7 @@ package io.sluice.datanode.management;
 import io.sluice.common.file.ChecksummedText;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.sync.manage.ManagementBytes;
+import io.sluice.common.value.Fields;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -43,7 +44,7 @@ record AgendasFile(Path file) {
         UUID receiver = UUID.fromString(words[1]);
         byPipe.put(
             Long.parseLong(words[0]),
-            ManagementBytes.decode(
+            Fields.decode(
                 Base64.getDecoder().decode(words[2]),
                 in ->
                     new Agenda(
@@ -65,7 +66,7 @@ record AgendasFile(Path file) {
     byPipe.forEach(
         (pipe, agenda) -> {
           ByteBuffer bytes =
-              ManagementBytes.encode(
+              Fields.encode(
                   out -> {
                     ManagementBytes.write(out, agenda.settings());
                     ManagementBytes.write(out, agenda.outcomes().durable());

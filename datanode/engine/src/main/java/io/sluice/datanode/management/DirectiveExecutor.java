@@ -10,10 +10,10 @@ import io.sluice.common.sync.ManagedSelection;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.sync.manage.AnswerTable;
 import io.sluice.common.sync.manage.Directive;
-import io.sluice.common.sync.manage.ManagementBytes;
 import io.sluice.common.sync.manage.OptIn;
 import io.sluice.common.sync.manage.Outcome;
 import io.sluice.common.sync.manage.ReceivedSetting;
+import io.sluice.common.value.Fields;
 import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.catalog.CatalogIndex;
 import io.sluice.datanode.continuous.ContinuousQueryStatements;
@@ -70,8 +70,7 @@ public record DirectiveExecutor(
     List<ByteBuffer> accepted =
         parsed.stream()
             .filter(one -> one.setting().needs().isPresent())
-            .map(
-                one -> ManagementBytes.encode(one.receivedThrough(pipe.getSink().getName())::write))
+            .map(one -> Fields.encode(one.receivedThrough(pipe.getSink().getName())::write))
             .toList();
     List<ReceivedQuery> prepared = prepare(pipe, optIn, parsed);
 

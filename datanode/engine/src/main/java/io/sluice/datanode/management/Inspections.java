@@ -20,6 +20,7 @@ import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.datanode.statement.StatementExecutor;
+import io.sluice.sql.SqlParser;
 import io.sluice.sql.statement.ClusterStatement;
 import io.sluice.sql.statement.ContinuousQueryStatement;
 import io.sluice.sql.statement.PipeStatement;
@@ -127,10 +128,7 @@ public record Inspections(StatementExecutor statements, ClusterRegions regions, 
 
   private List<String> withLastPoint(StoredSeries series) throws StatusException {
     List<String> nodes =
-        PathPattern.split(series.path()).stream()
-            .skip(1)
-            .map(node -> node.startsWith("`") ? node : "`" + node + "`")
-            .toList();
+        PathPattern.split(series.path()).stream().skip(1).map(SqlParser::spelling).toList();
     String sql =
         "SELECT LAST "
             + nodes.get(nodes.size() - 1)

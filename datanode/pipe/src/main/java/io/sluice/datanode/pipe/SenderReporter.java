@@ -8,6 +8,7 @@ import io.sluice.common.rpc.SendersReportResp;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.manage.ManagementBytes;
 import io.sluice.common.thread.Lane;
+import io.sluice.common.value.Fields;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;
 import io.sluice.sync.receiver.contact.SenderContacts;
@@ -65,7 +66,7 @@ public final class SenderReporter implements AutoCloseable {
     ByteBuffer open = byChannel.get(contact.getChannel());
     if (open != null) {
       byte[] bytes = TBaseHelper.byteBufferToByteArray(open);
-      contacts.direct(contact, ManagementBytes.decode(bytes, ManagementBytes::readDirectives));
+      contacts.direct(contact, Fields.decode(bytes, ManagementBytes::readDirectives));
     }
   }
 

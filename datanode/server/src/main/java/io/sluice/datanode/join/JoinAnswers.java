@@ -14,6 +14,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.BoxName;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.ManagementBytes;
+import io.sluice.common.value.Fields;
 import io.sluice.datanode.authority.Token;
 import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.membership.ConfigNodeClient;
@@ -137,7 +138,7 @@ public final class JoinAnswers {
       DirectivesResp answer = configNode.read(node -> node.getBoxSettings(name));
       RemoteFailure.check(answer.getStatus());
       for (Directive stored :
-          ManagementBytes.decode(
+          Fields.decode(
               answer.getDirectives().get(0).getDirectives(), ManagementBytes::readDirectives)) {
         // The box checks an address and the managed kinds after its first heartbeat.
         if (stored instanceof Directive.Setting setting

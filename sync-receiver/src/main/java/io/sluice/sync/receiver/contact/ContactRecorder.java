@@ -22,6 +22,7 @@ import io.sluice.common.sync.frame.Refusal;
 import io.sluice.common.sync.manage.ManagementBytes;
 import io.sluice.common.sync.manage.Outcomes;
 import io.sluice.common.time.WallClock;
+import io.sluice.common.value.Fields;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -153,7 +154,7 @@ public final class ContactRecorder extends ChannelDuplexHandler {
     } else if (message instanceof Frame.Inspected answer) {
       answers.put(answer.requestId(), answer.table());
     } else if (message instanceof Frame.Status report) {
-      status = ManagementBytes.encode(out -> ManagementBytes.write(out, report.status()));
+      status = Fields.encode(out -> ManagementBytes.write(out, report.status()));
       // A sender that opts out discards its directives.
       directed = report.status().isManaged() ? directed : null;
     } else if (message instanceof Frame.Notice told) {

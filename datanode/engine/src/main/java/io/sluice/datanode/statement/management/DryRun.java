@@ -13,6 +13,7 @@ import io.sluice.common.sync.manage.OptIn;
 import io.sluice.common.sync.manage.ReceivedSetting;
 import io.sluice.common.sync.manage.SenderStatus;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.value.Fields;
 import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
 import java.util.List;
@@ -32,7 +33,7 @@ record DryRun(List<ParsedSetting> settings, Map<String, ReceivedSetting> ttls) {
     for (SenderEvent sender : senders) {
       Prediction prediction =
           sender.isSetContent()
-              ? predict(ManagementBytes.decode(sender.getContent(), ManagementBytes::readStatus))
+              ? predict(Fields.decode(sender.getContent(), ManagementBytes::readStatus))
               : new Prediction(Effect.REJECTED, sender.getText());
       SenderPipe pipe = sender.getPipe();
       table.row(

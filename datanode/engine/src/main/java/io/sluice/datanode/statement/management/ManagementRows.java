@@ -11,6 +11,7 @@ import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.ManagementBytes;
 import io.sluice.common.sync.manage.ReceivedSetting;
 import io.sluice.common.time.ShownTime;
+import io.sluice.common.value.Fields;
 import io.sluice.datanode.membership.RemoteFailure;
 import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
@@ -49,7 +50,7 @@ record ManagementRows(ZoneId zone, long nowMs) {
         new ResultTable().text("Senders", "Pipe", "Attribute", "Value", "User", "Time");
     for (DirectivesInfo stored : answer.getDirectives()) {
       for (Directive directive :
-          ManagementBytes.decode(stored.getDirectives(), ManagementBytes::readDirectives)) {
+          Fields.decode(stored.getDirectives(), ManagementBytes::readDirectives)) {
         var setting = (Directive.Setting) directive;
         table.row(
             stored.getSenders(),
@@ -67,7 +68,7 @@ record ManagementRows(ZoneId zone, long nowMs) {
     ResultTable table = new ResultTable().text("PipeSink", "Attribute", "Value", "User", "Time");
     for (ReceivedSettingInfo info :
         catalog.isSetReceived() ? catalog.getReceived() : List.<ReceivedSettingInfo>of()) {
-      ReceivedSetting received = ManagementBytes.decode(info.getSetting(), ReceivedSetting::read);
+      ReceivedSetting received = Fields.decode(info.getSetting(), ReceivedSetting::read);
       Directive.Setting setting = received.setting();
       table.row(
           received.sink(),

@@ -17,6 +17,7 @@ import io.sluice.common.sync.manage.ManagementBytes;
 import io.sluice.common.sync.manage.ReceivedSetting;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.WallClock;
+import io.sluice.common.value.Fields;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;
 import io.sluice.datanode.result.StatementResult;
@@ -125,8 +126,7 @@ public record ManagementStatements(
     for (DirectivesInfo stored : answer.getDirectives()) {
       var setting =
           (Directive.Setting)
-              ManagementBytes.decode(stored.getDirectives(), ManagementBytes::readDirectives)
-                  .get(0);
+              Fields.decode(stored.getDirectives(), ManagementBytes::readDirectives).get(0);
       if (setting.attribute().equals(ManagedKind.TTL.key())) {
         bySummary.put(setting.summary(), parser.parse(List.of(setting)).get(0).receivedThrough(""));
       }
@@ -168,7 +168,7 @@ public record ManagementStatements(
     }
     var wanted =
         new DirectivesInfo(
-            senders, pipe, ManagementBytes.encode(out -> ManagementBytes.write(out, directives)));
+            senders, pipe, Fields.encode(out -> ManagementBytes.write(out, directives)));
     DirectResp answer = configNode.call(node -> node.directSenders(wanted));
     RemoteFailure.check(answer.getStatus());
     log(
