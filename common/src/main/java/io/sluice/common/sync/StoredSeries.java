@@ -21,4 +21,22 @@ public record StoredSeries(
   public String path() {
     return device + "." + measurement;
   }
+
+  // A sender looks up each series of each batch. The generated methods are slow without the
+  // optimizing compiler, which an edge lacks.
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof StoredSeries that
+        && device.equals(that.device)
+        && measurement.equals(that.measurement)
+        && aligned == that.aligned
+        && type == that.type
+        && encoding == that.encoding
+        && compression == that.compression;
+  }
+
+  @Override
+  public int hashCode() {
+    return 1_000_003 * device.hashCode() + measurement.hashCode();
+  }
 }
