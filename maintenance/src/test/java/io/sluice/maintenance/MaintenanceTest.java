@@ -242,6 +242,19 @@ class MaintenanceTest {
   }
 
   @Test
+  void newIdentityLeavesTheSubscriptionsToTheOriginal() throws Exception {
+    Path system = home.resolve("data/datanode/system");
+    write(
+        system.resolve("system.properties"),
+        ChecksummedText.seal("version=1\ncluster_id=" + clusterId + "\nnode_id=1\n"));
+    Path progress = write(system.resolve("collectors/one/progress"), bytes("ticket"));
+
+    run("new-identity", "--home", home);
+
+    assertThat(progress).doesNotExist();
+  }
+
+  @Test
   void newIdentityCanBeRepeatedAfterAnInterruptionAtEveryStep() throws Exception {
     Path dataNode = home.resolve("data/datanode/system/system.properties");
     write(dataNode, ChecksummedText.seal("version=1\ncluster_id=" + clusterId + "\nnode_id=1\n"));

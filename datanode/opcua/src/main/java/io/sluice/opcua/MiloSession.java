@@ -77,7 +77,7 @@ final class MiloSession implements ServerSession {
       new LinkedBlockingQueue<>();
   private final List<SubscriptionAcknowledgement> acknowledgements = new ArrayList<>();
   private int requested;
-  private int requestedMax = MESSAGES_IN_FLIGHT;
+  private int requestedMax = Notification.IN_FLIGHT_MAX;
 
   MiloSession(Connection connection, String ticket, boolean resumed, String serverCertificate) {
     this.connection = connection;

@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Forwards a loopback port. While it is unplugged, it discards the bytes, so that both ends believe
@@ -18,6 +20,7 @@ final class Cable implements AutoCloseable {
   private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final Queue<Socket> sockets = new ConcurrentLinkedQueue<>();
+  private final AtomicInteger messagesUntilBreak = new AtomicInteger();
   private volatile boolean plugged = true;
 
   Cable(int target) throws IOException {
@@ -38,6 +41,14 @@ final class Cable implements AutoCloseable {
 
   String url() {
     return "opc.tcp://127.0.0.1:" + server.getLocalPort();
+  }
+
+  /**
+   * Closes a connection instead of forwarding the request or response with this number, from now
+   * on.
+   */
+  void breakAtMessage(int number) {
+    messagesUntilBreak.set(number);
   }
 
   void unplug() {
@@ -64,6 +75,10 @@ final class Cable implements AutoCloseable {
     try (to) {
       byte[] buffer = new byte[8_192];
       for (int count; (count = from.getInputStream().read(buffer)) > 0; ) {
+        if (new String(buffer, 0, 4, StandardCharsets.US_ASCII).equals("MSGF")
+            && messagesUntilBreak.decrementAndGet() == 0) {
+          break;
+        }
         if (plugged) {
           to.getOutputStream().write(buffer, 0, count);
         }

@@ -118,10 +118,7 @@ class OpcUaFaultsIT extends PlantSteps {
     startPlc(ExternalProgram.NODE_OPCUA);
     collect();
     edge.kill9();
-    StateFiles.of(
-            progressFiles(edge.home()).get(0).getParent().getParent().getParent(),
-            "root.plant." + name)
-        .saveTicket("");
+    savedState().saveTicket("");
     edge.start();
     assertThat(missingValues()).isZero();
 
@@ -134,6 +131,31 @@ class OpcUaFaultsIT extends PlantSteps {
     Files.delete(edge.home().resolve("conf/opcua.conf"));
     edge.start();
     awaitLast("@online", "false");
+  }
+
+  @Test
+  void aConnectionThatBreaksDuringTheLoginDoesNotCostTheSession() throws Exception {
+    startPlc(ExternalProgram.NODE_OPCUA);
+    collect();
+    cable.unplug();
+    edge.kill9();
+    cable.plugIn();
+    String ticket = savedState().ticket();
+
+    // The first two messages discover the endpoints.
+    cable.breakAtMessage(3);
+    edge.start();
+
+    assertThat(missingValues()).isZero();
+    assertThat(savedState().ticket())
+        .isNotEqualTo(ticket)
+        .endsWith(ticket.substring(ticket.lastIndexOf(' ')));
+  }
+
+  private StateFiles savedState() throws IOException {
+    return StateFiles.of(
+        progressFiles(edge.home()).get(0).getParent().getParent().getParent(),
+        "root.plant." + name);
   }
 
   private static List<Path> progressFiles(Path directory) throws IOException {

@@ -12,16 +12,19 @@ import io.sluice.datanode.session.Cursor;
 import io.sluice.datanode.session.Session;
 import io.sluice.datanode.session.Sessions;
 import io.sluice.datanode.session.TypedRow;
+import io.sluice.sql.SqlParser;
 import io.sluice.sql.statement.SeriesStatement;
 import io.sluice.storage.point.SeriesInfo;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
@@ -174,11 +177,11 @@ final class CollectedSeries implements SeriesStore {
     String device =
         PathPattern.split(hole.variable().device()).stream()
             .skip(1)
-            .map(CollectedSeries::quoted)
+            .map(SqlParser::spelling)
             .collect(Collectors.joining("."));
     String sql =
         "SELECT "
-            + quoted(hole.variable().quality())
+            + SqlParser.spelling(hole.variable().quality())
             + " FROM root."
             + device
             + " WHERE time < "
@@ -195,10 +198,6 @@ final class CollectedSeries implements SeriesStore {
     return time.get();
   }
 
-  private static String quoted(String node) {
-    return node.startsWith("`") ? node : "`" + node + "`";
-  }
-
   @Override
   public void mark(SortedMap<Long, Boolean> online) throws IOException {
     queue.writeDurably(
@@ -210,22 +209,33 @@ final class CollectedSeries implements SeriesStore {
   }
 
   @Override
-  public void setUnits(Map<String, String> unitsBySeries) {
+  public Set<Variable> setUnits(Map<Variable, String> units) {
+    Map<String, Variable> bySeries =
+        units.keySet().stream().collect(Collectors.toMap(Variable::series, one -> one));
+    Set<Variable> existing = new HashSet<>();
     try (Session session = open(sessions)) {
       for (SeriesInfo series : session.schema().findSeries(path + ".**")) {
-        String unit = unitsBySeries.get(series.key().path());
-        if (unit != null
-            && !unit.equals(series.properties().attributes().get(UNIT))
-            && !series.properties().tags().containsKey(UNIT)) {
-          session
-              .schema()
-              .alterSeries(
-                  series.key().path(),
-                  new SeriesStatement.Alteration.Upsert(null, Map.of(), Map.of(UNIT, unit)));
+        Variable variable = bySeries.get(series.key().path());
+        if (variable != null) {
+          setUnit(session, series, units.get(variable));
+          existing.add(variable);
         }
       }
     } catch (StatusException e) {
       LOG.warn("Cannot set the units below {} before the next search: {}", path, e.getMessage());
+    }
+    return existing;
+  }
+
+  private static void setUnit(Session session, SeriesInfo series, String unit)
+      throws StatusException {
+    if (!unit.equals(series.properties().attributes().get(UNIT))
+        && !series.properties().tags().containsKey(UNIT)) {
+      session
+          .schema()
+          .alterSeries(
+              series.key().path(),
+              new SeriesStatement.Alteration.Upsert(null, Map.of(), Map.of(UNIT, unit)));
     }
   }
 }

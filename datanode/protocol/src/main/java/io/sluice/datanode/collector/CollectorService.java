@@ -19,11 +19,14 @@ import io.sluice.datanode.collector.state.StateFiles;
 import io.sluice.datanode.ingest.IngestThreads;
 import io.sluice.datanode.session.SessionWriter;
 import io.sluice.datanode.session.Sessions;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,6 +46,7 @@ public final class CollectorService implements AutoCloseable {
 
   private static final long STOP_WAIT_MS = 2_000;
   private static final int HEAP_BYTES_PER_VARIABLE = 16 << 10;
+  private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
   private final Ports ports;
 
@@ -85,6 +89,15 @@ public final class CollectorService implements AutoCloseable {
         runners.put(path, new Runner(section.build()));
         runners.get(path).reload(Optional.empty());
       }
+    }
+  }
+
+  /** On systems other than Linux, each start of a node counts as one of its machine. */
+  private static long bootId() {
+    try {
+      return UUID.fromString(Files.readAllLines(BOOT_ID).get(0)).getMostSignificantBits();
+    } catch (IOException | RuntimeException e) {
+      return UUID.randomUUID().getMostSignificantBits();
     }
   }
 
@@ -154,7 +167,7 @@ public final class CollectorService implements AutoCloseable {
               new CollectedSeries(path, ports.sessions, queue),
               status,
               new OversizedValues(),
-              new EdgeClock(),
+              new EdgeClock(bootId()),
               Lane.serial("collector-search"),
               (int)
                   Math.min(

@@ -46,6 +46,7 @@ final class MonitoredItems {
   private final CollectorContext context;
   private final ServerSession server;
   private final Ledger ledger;
+  private final Units units;
 
   private CollectorSettings settings;
 
@@ -56,15 +57,17 @@ final class MonitoredItems {
   private long retryMs = RETRY_MS_FIRST;
   private boolean forgetsMissing;
 
-  /** The units of the series that may not exist yet. */
-  private final Map<String, String> pendingUnits = new HashMap<>();
-
   MonitoredItems(
-      CollectorContext context, CollectorSettings settings, ServerSession server, Ledger ledger) {
+      CollectorContext context,
+      CollectorSettings settings,
+      ServerSession server,
+      Ledger ledger,
+      Units units) {
     this.context = context;
     this.settings = settings;
     this.server = server;
     this.ledger = ledger;
+    this.units = units;
   }
 
   /** Searches again, and no longer expects the variables that have disappeared. */
@@ -91,25 +94,6 @@ final class MonitoredItems {
           searchSoon();
         }
       }
-    }
-  }
-
-  /** Sets the units of the series that a stored batch may have created. */
-  void stored(Batch batch) {
-    Map<String, String> units = new HashMap<>();
-    for (int i = 0; i < batch.samples().size() && !pendingUnits.isEmpty(); i++) {
-      Batch.Sample sample = batch.samples().get(i);
-      String unit = sample.type() == null ? null : pendingUnits.remove(sample.variable().path());
-      if (unit != null) {
-        units.put(sample.variable().series(), unit);
-      }
-    }
-    setUnits(units);
-  }
-
-  private void setUnits(Map<String, String> units) {
-    if (!units.isEmpty()) {
-      context.background().execute(() -> context.series().setUnits(units));
     }
   }
 
@@ -314,13 +298,7 @@ final class MonitoredItems {
 
     planSearch(subscription.missing().isEmpty() && result.unmatched().isEmpty());
 
-    List<VariableSearch.Found> withUnit =
-        result.found().values().stream().filter(one -> !one.unit().isEmpty()).toList();
-    pendingUnits.clear();
-    withUnit.forEach(one -> pendingUnits.put(one.variable().path(), one.unit()));
-    setUnits(
-        withUnit.stream()
-            .collect(Collectors.toMap(one -> one.variable().series(), VariableSearch.Found::unit)));
+    units.found(result.found().values());
     return subscription.with(subscription.items(), missing);
   }
 }

@@ -40,6 +40,7 @@ final class Subscriber {
   private final ServerSession server;
   private final Ledger ledger;
   private final Recorder recorder;
+  private final Units units;
   private final MonitoredItems items;
   private final List<Long> unacknowledged = new ArrayList<>();
 
@@ -60,7 +61,8 @@ final class Subscriber {
     this.server = server;
     this.ledger = new Ledger(context, settings);
     this.recorder = ledger.recorder;
-    this.items = new MonitoredItems(context, settings, server, ledger);
+    this.units = new Units(context.series(), context.background());
+    this.items = new MonitoredItems(context, settings, server, ledger, units);
   }
 
   /**
@@ -108,7 +110,7 @@ final class Subscriber {
   private void resume() throws IOException {
     long stored = recorder.progress().sequence();
     // Their acknowledgements may have been lost with the connection.
-    for (long number = Math.max(1, stored - ServerSession.MESSAGES_IN_FLIGHT);
+    for (long number = Math.max(1, stored - Notification.IN_FLIGHT_MAX);
         number <= stored;
         number++) {
       unacknowledged.add(number);
@@ -137,7 +139,7 @@ final class Subscriber {
     unacknowledged.clear();
     int received = 0;
     long waitMs = WAIT_MS;
-    while (received < ServerSession.MESSAGES_IN_FLIGHT && batch.samples().size() < BATCH_SAMPLES) {
+    while (received < Notification.IN_FLIGHT_MAX && batch.samples().size() < BATCH_SAMPLES) {
       Notification message = server.receive(id, waitMs).orElse(null);
       if (message == null) {
         break;
@@ -207,7 +209,7 @@ final class Subscriber {
           !isCaughtUp()
               || ledger.subscription().timing().publishing() < MonitoredItems.TIMING.publishing();
       ledger.commit(batch, urgent);
-      items.stored(batch);
+      units.stored(batch);
       batch = new Batch();
       uncommitted = false;
     }

@@ -82,9 +82,43 @@ class CollectorHistoriesTest {
     plant.edgeErrorMs = -HOUR_MS;
     plant.restartEdge(HOUR_MS);
     plant.run(30);
+    plant.reboots = false;
+    plant.restartEdge(0);
+    plant.run(30);
     assertLossLiesInGaps();
     startMs += HOUR_MS + 5_000;
     assertTrueTimes();
+  }
+
+  @Test
+  void aServerThatJumpsAheadWhileOnlyTheNodeRestartsIsCorrected() throws Exception {
+    start(FakePlc.Traits.CAPABLE);
+    plant.reboots = false;
+    plant.plc.clockErrorMs = HOUR_MS;
+    plant.restartEdge(20_000);
+    plant.run(30);
+
+    assertTrueTimes();
+  }
+
+  @Test
+  void aMessageWithoutAPlausibleTimeDoesNotConfirmTheTimeOfItsArrival() throws Exception {
+    start(FakePlc.Traits.CAPABLE);
+    plant.plc.publishErrorMs = -HOUR_MS;
+    plant.run(30);
+    plant.plc.pass(40_000);
+    long storedMs = plant.points("fast").lastKey();
+    plant.fate =
+        () -> {
+          if (plant.points("fast").lastKey() > storedMs) {
+            plant.plc.sessions.clear();
+            plant.fate = () -> {};
+          }
+        };
+    plant.run(30);
+
+    assertLossLiesInGaps();
+    assertThat(plant.points(Quality.ONLINE).values()).containsExactly(false, true, false, true);
   }
 
   @Test
@@ -199,6 +233,43 @@ class CollectorHistoriesTest {
         .isEqualTo(Map.entry(startMs + HOUR_MS, false));
     assertThat(plant.points(CollectedSeries.SEQUENCE).lowerKey(startMs + HOUR_MS))
         .isBetween(startMs - 3_000, startMs);
+  }
+
+  @Test
+  void aFailedSearchIsReportedAndRepeatedWithoutAnInterruption() throws Exception {
+    start(FakePlc.Traits.CAPABLE);
+    plant.refusesBrowsing = true;
+    plant.plc.variables.put("new", plant.plc.variables.get("constant"));
+    plant.reload();
+    plant.run(100);
+    assertThat(cause()).isEqualTo("the search for variables has failed (Bad_TooManyOperations)");
+
+    plant.refusesBrowsing = false;
+    plant.run(70);
+
+    assertTrueTimes();
+    assertThat(plant.points("new")).hasSize(1);
+    assertThat(plant.points(Quality.ONLINE).values()).containsExactly(false, true);
+    assertThat(cause()).isEmpty();
+  }
+
+  @Test
+  void aGrowingBacklogIsReportedAndEndsWithFewerVariables() throws Exception {
+    start(new FakePlc.Traits(600, 1, true, true, true, true));
+    plant.fate = () -> plant.plc.pass(1_000);
+    plant.run(1_000);
+    assertThat(plant.status.findings())
+        .extracting(Finding::code)
+        .contains(ProblemCode.COLLECTOR_LAG);
+
+    plant.reload("nodes = !Objects/fast, !Objects/optional");
+    plant.run(200);
+
+    assertThat(plant.status.info(1).getState()).isEqualTo("RUNNING");
+    assertThat(plant.status.info(1).getVariables()).isEqualTo(2);
+    assertThat(plant.missing(startMs, plant.plc.nowMs - 20_000))
+        .isNotEmpty()
+        .allMatch(plant::isInGap);
   }
 
   @Test

@@ -29,6 +29,9 @@ class CollectorSimulationTest {
                   random.nextBoolean(),
                   random.nextBoolean(),
                   random.nextBoolean()));
+      plant.reboots = seed % 2 == 0;
+      plant.plc.publishErrorMs =
+          seed % 7 == 0 && plant.plc.traits.queueSize() >= 30 ? 86_400_000 : 0;
       long startMs = run(plant, random, () -> anyFault(plant, random));
       String history = "seed " + seed + " with " + plant.plc.traits;
 
@@ -117,8 +120,8 @@ class CollectorSimulationTest {
           plc.change("optional");
         }
       }
-      // After a power cut, a clock that is ahead counts as the right one.
-      case 3 -> plc.clockErrorMs = random.nextInt(-1, 1) * 3_600_000L;
+      // After a reboot, a clock that is ahead counts as the right one.
+      case 3 -> plc.clockErrorMs = random.nextInt(-1, plant.reboots ? 1 : 2) * 3_600_000L;
       case 4 -> outage(plant, random, random.nextInt(700_000));
       default -> outage(plant, random, random.nextInt(15_000));
     }

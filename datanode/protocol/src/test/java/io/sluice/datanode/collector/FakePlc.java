@@ -32,6 +32,10 @@ final class FakePlc {
   final Map<String, Session> sessions = new HashMap<>();
   long nowMs = 1_800_000_000_000L;
   long clockErrorMs;
+
+  /** The additional error of the times of messages. */
+  long publishErrorMs;
+
   long startMs = nowMs;
   int namespace = 1;
   long subscriptionIds;
@@ -127,7 +131,9 @@ final class FakePlc {
         items.forEach(this::collect);
       }
       if (round.isEmpty() && idle >= timing.keepAlive()) {
-        send(session, new Notification(number, Notification.Kind.KEEP_ALIVE, time(), List.of()));
+        send(
+            session,
+            new Notification(number, Notification.Kind.KEEP_ALIVE, publishTime(), List.of()));
       }
       while (!round.isEmpty() && session.requests > 0) {
         List<Reading> readings =
@@ -138,11 +144,15 @@ final class FakePlc {
             new Notification(
                 number++,
                 round.isEmpty() ? Notification.Kind.COMPLETE : Notification.Kind.PARTIAL,
-                time(),
+                publishTime(),
                 readings);
         unacknowledged.put(message.number(), message);
         send(session, message);
       }
+    }
+
+    private long publishTime() {
+      return time() + publishErrorMs * Ticks.MS;
     }
 
     private void send(Session session, Notification message) {

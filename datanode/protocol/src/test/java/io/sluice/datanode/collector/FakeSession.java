@@ -79,6 +79,9 @@ final class FakeSession implements ServerSession, AddressSpace {
 
   @Override
   public List<List<Child>> children(List<String> nodeIds) throws ServerException {
+    if (plant.refusesBrowsing) {
+      throw new ServerException(ServerException.Kind.CONNECTION, "Bad_TooManyOperations");
+    }
     return call(
         () ->
             nodeIds.stream()
@@ -177,8 +180,8 @@ final class FakeSession implements ServerSession, AddressSpace {
   public void request(long subscription, List<Long> acknowledged) {
     if (!closed && session.feed != null) {
       session.feed.unacknowledged.keySet().removeAll(acknowledged);
-      session.requests += MESSAGES_IN_FLIGHT - requested;
-      requested = MESSAGES_IN_FLIGHT;
+      session.requests += Notification.IN_FLIGHT_MAX - requested;
+      requested = Notification.IN_FLIGHT_MAX;
       session.feed.publish(session);
     }
   }

@@ -37,11 +37,16 @@ final class SimulatedPlant implements SeriesStore, StateStore {
   CollectorStatus status;
   long edgeErrorMs;
   long linkDownUntilMs;
+  boolean refusesBrowsing;
+
+  /** Whether the machine of the edge restarts with its process. */
+  boolean reboots = true;
 
   /** Runs wherever a fault can happen. */
   Runnable fate = () -> {};
 
-  private final CollectorSettings settings;
+  private CollectorSettings settings;
+  private long boot = 1;
   private Collector collector;
   private Optional<FakeSession> connection = Optional.empty();
 
@@ -61,12 +66,20 @@ final class SimulatedPlant implements SeriesStore, StateStore {
 
   SimulatedPlant(FakePlc.Traits traits, String... lines) throws SettingsException {
     plc = new FakePlc(traits);
-    settings =
-        CollectorsParser.parse(
-                "[plc]\nurl=opc.tcp://127.0.0.1\nsecurity=none\nnodes=Objects/**\npath=root.plc\n"
-                    + String.join("\n", lines))
-            .get(0);
+    settings = parse(lines);
     restartEdge(0);
+  }
+
+  static CollectorSettings parse(String... lines) throws SettingsException {
+    return CollectorsParser.parse(
+            "[plc]\nurl=opc.tcp://127.0.0.1\nsecurity=none\nnodes=Objects/**\npath=root.plc\n"
+                + String.join("\n", lines))
+        .get(0);
+  }
+
+  void reload(String... lines) throws SettingsException {
+    settings = parse(lines);
+    collector.reload(Optional.of(settings));
   }
 
   void tempt() {
@@ -80,6 +93,7 @@ final class SimulatedPlant implements SeriesStore, StateStore {
 
   void restartEdge(long downMs) {
     plc.pass(downMs);
+    boot += reboots ? 1L << 32 : 0;
     status = new CollectorStatus(settings, () -> plc.nowMs);
     collector =
         new Collector(
@@ -88,7 +102,7 @@ final class SimulatedPlant implements SeriesStore, StateStore {
                 this,
                 status,
                 new OversizedValues(),
-                new EdgeClock(),
+                new EdgeClock(boot),
                 this::runWithoutFaults,
                 100,
                 TimePrecision.MILLISECOND,
@@ -195,7 +209,9 @@ final class SimulatedPlant implements SeriesStore, StateStore {
   }
 
   @Override
-  public void setUnits(Map<String, String> unitsBySeries) {}
+  public Set<Variable> setUnits(Map<Variable, String> units) {
+    return units.keySet();
+  }
 
   @Override
   public Progress progress() {

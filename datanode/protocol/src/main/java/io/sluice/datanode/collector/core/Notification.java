@@ -9,6 +9,9 @@ import java.util.List;
  * @param publishTime by the server's clock, or {@link Ticks#NONE}
  */
 public record Notification(long number, Kind kind, long publishTime, List<Reading> readings) {
+  /** How many messages can be requested but not yet accepted. */
+  public static final int IN_FLIGHT_MAX = 4;
+
   private static final long NUMBERS = 0xFFFF_FFFFL;
 
   /** What a message says about the values that the server still has. */

@@ -9,6 +9,7 @@ package io.sluice.datanode.collector.core;
  * @param roundStart the time of the first message after the last complete one, or {@link
  *     Ticks#NONE}
  * @param delay how much older than {@code confirmed} the timestamp of a later value can be
+ * @param trustedRun see {@link EdgeClock#trustedRun}
  */
 public record Progress(
     long generation,
@@ -18,9 +19,19 @@ public record Progress(
     long roundStart,
     long delay,
     ClockOffsets offsets,
-    Gaps gaps) {
+    Gaps gaps,
+    long trustedRun) {
   public static final Progress NONE =
-      new Progress(0, Phase.ENDED, 0, Ticks.NONE, Ticks.NONE, 0, ClockOffsets.NONE, Gaps.NONE);
+      new Progress(
+          0,
+          Phase.ENDED,
+          0,
+          Ticks.NONE,
+          Ticks.NONE,
+          0,
+          ClockOffsets.NONE,
+          Gaps.NONE,
+          EdgeClock.NO_RUN);
 
   /** Returns whether the server has had a backlog for more than a minute. */
   public boolean lagsAt(long now) {

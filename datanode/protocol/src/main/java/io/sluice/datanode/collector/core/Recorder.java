@@ -1,5 +1,7 @@
 package io.sluice.datanode.collector.core;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +28,9 @@ public final class Recorder {
   private final Samples samples;
   private final EdgeClock edgeClock;
 
+  /** When the latest messages were accepted. Each of them has made room for one request. */
+  private final Deque<Long> acceptedAt = new ArrayDeque<>();
+
   /** Null before the first one. */
   private Subscription subscription;
 
@@ -39,6 +44,7 @@ public final class Recorder {
   private long delay;
   private ClockOffsets offsets;
   private Gaps gaps;
+  private long trustedRun;
   private long now = Ticks.NONE;
 
   /** The rules for timestamps. {@code step} is the distance of two adjacent ones. */
@@ -50,6 +56,8 @@ public final class Recorder {
 
     void retimed(Variable variable);
   }
+
+  private record PublishTime(long earliest, long latest) {}
 
   public Recorder(
       Progress saved,
@@ -72,10 +80,12 @@ public final class Recorder {
     delay = saved.delay();
     offsets = options.correctsClock() ? saved.offsets() : ClockOffsets.NONE;
     gaps = saved.gaps();
+    trustedRun = saved.trustedRun();
   }
 
   public Progress progress() {
-    return new Progress(generation, phase, sequence, confirmed, roundStart, delay, offsets, gaps);
+    return new Progress(
+        generation, phase, sequence, confirmed, roundStart, delay, offsets, gaps, trustedRun);
   }
 
   public Optional<Subscription> subscription() {
@@ -114,12 +124,15 @@ public final class Recorder {
   private ClockOffsets offsetsAfter(EdgeClock.Comparison clocks) {
     return options.correctsClock()
         ? offsets.measured(
-            clocks.server(), edgeClock.estimate(clocks, offsets.present(), latest()), latest())
+            clocks.server(),
+            edgeClock.estimate(clocks, offsets.present(), latest(), trustedRun),
+            latest())
         : offsets;
   }
 
   public void measure(EdgeClock.Comparison clocks) {
     offsets = offsetsAfter(clocks);
+    trustedRun = edgeClock.trustedRun();
     now = clocks.server() + offsets.present();
     long overlap = latest() - now;
     if (overlap > JITTER) {
@@ -130,6 +143,7 @@ public final class Recorder {
               ? gaps.open(settled()).restartAt(start, now)
               : gaps.extendBackTo(start).extendTo(latest() + delay);
       confirmed = now;
+      acceptedAt.clear();
       roundStart = Ticks.NONE;
       samples.retain(Set.of());
     }
@@ -189,14 +203,21 @@ public final class Recorder {
 
   /** Adds the next message to a batch. */
   public void accept(Notification message, Batch batch) {
-    long published = publishTime(message);
-    now = Math.max(now, published);
+    PublishTime published = publishTime(message);
+    now = Math.max(now, published.latest);
+    if (message.kind() != Notification.Kind.REPEATED) {
+      acceptedAt.add(now);
+    }
+    if (acceptedAt.size() > Notification.IN_FLIGHT_MAX) {
+      acceptedAt.remove();
+    }
     if (roundStart == Ticks.NONE) {
-      beginRound(published);
+      roundStart = published.earliest;
+      markPause(published.latest);
     }
     if (message.kind() != Notification.Kind.KEEP_ALIVE) {
       sequence = message.number();
-      addReadings(message, published, batch);
+      addReadings(message, published.latest, batch);
     }
     switch (message.kind()) {
       case KEEP_ALIVE, COMPLETE -> endRound();
@@ -205,17 +226,22 @@ public final class Recorder {
     }
   }
 
-  private long publishTime(Notification message) {
+  /** Without a plausible time, a message may have waited since its request. */
+  private PublishTime publishTime(Notification message) {
     long expected = message.kind() == Notification.Kind.REPEATED ? confirmed : now;
     long corrected =
         offsets.correct(
             message.publishTime(), confirmed - JITTER, now + ClockOffsets.TOLERANCE, expected);
-    return Math.max(confirmed, corrected == Ticks.NONE ? expected : corrected);
+    long latest = Math.max(confirmed, corrected == Ticks.NONE ? expected : corrected);
+    long requested =
+        acceptedAt.size() < Notification.IN_FLIGHT_MAX
+            ? confirmed
+            : Math.max(confirmed, acceptedAt.element());
+    return new PublishTime(corrected == Ticks.NONE ? Math.min(requested, latest) : latest, latest);
   }
 
   /** A queue of one has no overflow flag, so a pause that is longer than the queues is a gap. */
-  private void beginRound(long published) {
-    roundStart = published;
+  private void markPause(long published) {
     if (published - confirmed > subscription.timing().lifetime()) {
       // The subscription would have expired, so the time has jumped.
       gaps = gaps.open(settled()).extendTo(published);

@@ -5,6 +5,7 @@ import io.sluice.datanode.collector.core.Variable;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 
 /**
@@ -26,6 +27,6 @@ public interface SeriesStore {
   /** Writes points of {@code @online}. */
   void mark(SortedMap<Long, Boolean> online) throws IOException;
 
-  /** Sets the units of those series that exist. Thread-safe. */
-  void setUnits(Map<String, String> unitsBySeries);
+  /** Sets the units of those series that exist, and returns their variables. Thread-safe. */
+  Set<Variable> setUnits(Map<Variable, String> units);
 }

@@ -10,8 +10,6 @@ import java.util.Optional;
  * write to the server. Only {@link #addressSpace} and {@link #close} are thread-safe.
  */
 public interface ServerSession extends AutoCloseable {
-  /** The number of messages that the server may send before one of them is acknowledged. */
-  int MESSAGES_IN_FLIGHT = 4;
 
   /** The state of the server, and the time by its clock. */
   record Status(Subscription.Host host, long time) {}

@@ -1,5 +1,6 @@
 package io.sluice.datanode.collector.state;
 
+import io.sluice.common.value.Fields;
 import io.sluice.datanode.collector.core.ClockOffsets;
 import io.sluice.datanode.collector.core.Gaps;
 import io.sluice.datanode.collector.core.Progress;
@@ -8,7 +9,6 @@ import io.sluice.datanode.collector.core.Variable;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -44,13 +44,14 @@ final class StateCodec {
     for (boolean online : gaps.unwritten().values()) {
       out.writeBoolean(online);
     }
+    out.writeLong(progress.trustedRun());
   }
 
   static void write(DataOutput out, Subscription subscription) throws IOException {
     writeLongs(out, subscription.generation(), subscription.id());
     out.writeUTF(subscription.host().url());
     out.writeLong(subscription.host().startTime());
-    writeTexts(out, subscription.host().namespaces());
+    Fields.writeTexts(out, subscription.host().namespaces());
     out.writeUTF(subscription.terms());
     Subscription.Timing timing = subscription.timing();
     writeLongs(out, timing.publishing(), timing.keepAlive(), timing.lifetime());
@@ -67,7 +68,7 @@ final class StateCodec {
       writeLongs(
           out, item.id(), item.since(), item.sampling(), item.queueSize(), item.firstMessage());
     }
-    writeTexts(out, subscription.missing());
+    Fields.writeTexts(out, subscription.missing());
   }
 
   static Progress readProgress(DataInput in) throws IOException {
@@ -85,7 +86,8 @@ final class StateCodec {
             in.readLong(),
             new Gaps.Gap(in.readLong(), in.readLong()),
             readList(in),
-            readMarks(in)));
+            readMarks(in)),
+        in.readLong());
   }
 
   private static SortedMap<Long, Boolean> readMarks(DataInput in) throws IOException {
@@ -138,25 +140,10 @@ final class StateCodec {
   }
 
   private static List<Long> readList(DataInput in) throws IOException {
-    List<Long> numbers = new ArrayList<>();
-    for (int left = in.readInt(); left > 0; left--) {
-      numbers.add(in.readLong());
-    }
-    return numbers;
-  }
-
-  private static void writeTexts(DataOutput out, Collection<String> texts) throws IOException {
-    out.writeInt(texts.size());
-    for (String text : texts) {
-      out.writeUTF(text);
-    }
+    return Fields.readList(in, Integer.MAX_VALUE, DataInput::readLong);
   }
 
   private static List<String> readTexts(DataInput in) throws IOException {
-    List<String> texts = new ArrayList<>();
-    for (int left = in.readInt(); left > 0; left--) {
-      texts.add(in.readUTF());
-    }
-    return texts;
+    return Fields.readList(in, Integer.MAX_VALUE, DataInput::readUTF);
   }
 }

@@ -4,14 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.file.FileTrouble;
+import io.sluice.common.value.Fields;
 import io.sluice.datanode.collector.core.Progress;
 import io.sluice.datanode.collector.core.Subscription;
 import io.sluice.datanode.collector.port.StateStore;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.DataInput;
 import java.io.DataInputStream;
-import java.io.DataOutput;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -48,16 +47,6 @@ public final class StateFiles implements StateStore {
   private boolean allocated;
 
   private record Block(long serial, Progress progress, String ticket, String path) {}
-
-  @FunctionalInterface
-  private interface Encoder {
-    void write(DataOutput out) throws IOException;
-  }
-
-  @FunctionalInterface
-  private interface Decoder<T> {
-    T read(DataInput in) throws IOException;
-  }
 
   /**
    * Reads the state of the collector with a path. Damaged files count as missing, which leads to a
@@ -201,7 +190,7 @@ public final class StateFiles implements StateStore {
     }
   }
 
-  private static byte[] encode(Encoder encoder) throws IOException {
+  private static byte[] encode(Fields.Writer encoder) throws IOException {
     var buffer = new ByteArrayOutputStream();
     buffer.write(new byte[HEADER_BYTES]);
     buffer.write(VERSION);
@@ -212,7 +201,7 @@ public final class StateFiles implements StateStore {
     return bytes;
   }
 
-  private static <T> Optional<T> decode(byte[] bytes, int offset, Decoder<T> decoder) {
+  private static <T> Optional<T> decode(byte[] bytes, int offset, Fields.Reader<T> decoder) {
     int start = offset + HEADER_BYTES;
     try (var in = new DataInputStream(new ByteArrayInputStream(bytes, offset, bytes.length))) {
       int length = in.readInt();

@@ -43,7 +43,8 @@ class StateFilesTest {
         4,
         5,
         new ClockOffsets(List.of(6L), 7),
-        new Gaps(8, 9, new Gaps.Gap(10, 11), List.of(12L), new TreeMap<>(Map.of(13L, true))));
+        new Gaps(8, 9, new Gaps.Gap(10, 11), List.of(12L), new TreeMap<>(Map.of(13L, true))),
+        14);
   }
 
   @BeforeEach
@@ -72,7 +73,7 @@ class StateFilesTest {
             List.of(
                 DurableFiles.crc32c(directory.resolve("progress")),
                 DurableFiles.crc32c(directory.resolve("subscription"))))
-        .containsExactly(536275168, -507278028);
+        .containsExactly(619793680, -507278028);
   }
 
   @Test
