@@ -36,7 +36,6 @@ import org.slf4j.LoggerFactory;
 
 /** Groups the samples of one collector into rows below its path. */
 final class CollectedSeries implements SeriesStore {
-  static final String SEQUENCE = "@sequence";
 
   private static final Logger LOG = LoggerFactory.getLogger(CollectedSeries.class);
   private static final String UNIT = "unit";

@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * reach receivers and users that may not read it. Thread-safe.
  */
 final class CollectorStatus implements Recorder.Listener {
-  private static final Logger LOG = LoggerFactory.getLogger(Collector.class);
+  private static final Logger LOG = LoggerFactory.getLogger(CollectorStatus.class);
 
   /** For how long an event is reported. */
   private static final long STANDS_MS = 120_000;

@@ -6,6 +6,7 @@ import io.sluice.datanode.collector.config.CollectorSettings;
 import io.sluice.datanode.collector.config.NodePatterns;
 import io.sluice.datanode.collector.core.Variable;
 import io.sluice.datanode.collector.port.AddressSpace;
+import io.sluice.datanode.collector.port.SeriesStore;
 import io.sluice.datanode.collector.port.ServerException;
 import io.sluice.datanode.ingest.Quality;
 import io.sluice.datanode.lineprotocol.LinePaths;
@@ -178,7 +179,7 @@ public final class VariableSearch {
       return !LegalPath.of(variable.series()).isEmpty()
           && !name.contains(Quality.SUFFIX)
           && !name.equals(Quality.ONLINE)
-          && !name.equals(CollectedSeries.SEQUENCE);
+          && !name.equals(SeriesStore.SEQUENCE);
     } catch (StatusException e) {
       return false;
     }

@@ -6,6 +6,7 @@ import io.sluice.common.problem.Finding;
 import io.sluice.common.problem.ProblemCode;
 import io.sluice.datanode.collector.core.Notification;
 import io.sluice.datanode.collector.core.Ticks;
+import io.sluice.datanode.collector.port.SeriesStore;
 import io.sluice.datanode.ingest.Quality;
 import java.util.List;
 import java.util.Map;
@@ -231,7 +232,7 @@ class CollectorHistoriesTest {
     plant.run(10);
     assertThat(plant.points(Quality.ONLINE).ceilingEntry(startMs - 5_000))
         .isEqualTo(Map.entry(startMs + HOUR_MS, false));
-    assertThat(plant.points(CollectedSeries.SEQUENCE).lowerKey(startMs + HOUR_MS))
+    assertThat(plant.points(SeriesStore.SEQUENCE).lowerKey(startMs + HOUR_MS))
         .isBetween(startMs - 3_000, startMs);
   }
 

@@ -183,7 +183,7 @@ final class SimulatedPlant implements SeriesStore, StateStore {
     }
     samples.addAll(batch.samples());
     receipt.ifPresent(
-        one -> points(CollectedSeries.SEQUENCE).put(one.time() / Ticks.MS, one.sequence()));
+        one -> points(SeriesStore.SEQUENCE).put(one.time() / Ticks.MS, one.sequence()));
     samples.stream()
         .collect(Collectors.groupingBy(Batch.Sample::variable))
         .values()

@@ -12,6 +12,8 @@ import java.util.SortedMap;
  * The series of one collector. A write retries until it is durable, or until the collector stops.
  */
 public interface SeriesStore {
+  String SEQUENCE = "@sequence";
+
   /** A point of {@code @sequence}. */
   record Receipt(long time, long sequence) {}
 
