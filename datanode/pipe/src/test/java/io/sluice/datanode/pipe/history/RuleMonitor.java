@@ -24,6 +24,7 @@ final class RuleMonitor {
   private static final long WRITE_BYTES = 300;
   private static final long HEARTBEAT_BYTES = 300;
   private static final long HANDSHAKE_BYTES = 4_000;
+  private static final long REJECTED_HANDSHAKE_BYTES = 4_600;
 
   /** What keeps a pipe from sending, apart from its budget. */
   enum Obstacle {
@@ -176,12 +177,14 @@ final class RuleMonitor {
     long costBytes = pipe.link.bytes() - billedBytes;
     billedBytes += costBytes;
     if (nowMs() - mayHaveSentAtMs > BILLING_MS + RECOVERY_MS) {
-      long handshakes =
-          has(Obstacle.CERTIFICATE) ? 10 : link.lifeMs() == 0 ? 0 : 1 + BILLING_MS / link.lifeMs();
+      long reconnections = link.lifeMs() == 0 ? 0 : 1 + BILLING_MS / link.lifeMs();
+      long handshakeBytes =
+          has(Obstacle.CERTIFICATE)
+              ? 10 * REJECTED_HANDSHAKE_BYTES
+              : reconnections * HANDSHAKE_BYTES;
       assertThat(costBytes)
           .as("rule 3: the cost with %s", obstacles)
-          .isLessThan(
-              (1 + BILLING_MS / heartbeatMs) * HEARTBEAT_BYTES + handshakes * HANDSHAKE_BYTES);
+          .isLessThan((1 + BILLING_MS / heartbeatMs) * HEARTBEAT_BYTES + handshakeBytes);
     }
   }
 
