@@ -1,12 +1,18 @@
 package io.sluice.it.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.sluice.it.Sql;
 import io.sluice.it.TestClusters;
 import io.sluice.tools.local.LocalNode;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import org.awaitility.core.ThrowingRunnable;
 
 /** Data directories that released versions wrote; {@code docs/formats/README.md} describes them. */
 final class ReleasedData {
@@ -31,5 +37,22 @@ final class ReleasedData {
             .inheritIO()
             .start();
     assertThat(tar.waitFor()).isZero();
+  }
+
+  static void eventually(ThrowingRunnable assertion) {
+    await().atMost(Duration.ofSeconds(90)).ignoreExceptions().untilAsserted(assertion);
+  }
+
+  /**
+   * Returns all points by series, each as {@code time=value} with its time relative to an origin.
+   */
+  static Map<String, String> points(Sql sql, long origin) throws Exception {
+    Map<String, String> series = new TreeMap<>();
+    for (String point : sql.points("SELECT ** FROM root")) {
+      String[] fields = point.split(" ", -1);
+      long time = Long.parseLong(fields[1]) - origin;
+      series.merge(fields[0], time + "=" + fields[3], (earlier, later) -> earlier + " " + later);
+    }
+    return series;
   }
 }

@@ -1,18 +1,15 @@
 package io.sluice.it.node;
 
+import static io.sluice.it.node.ReleasedData.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
-import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.file.DurableFiles;
 import io.sluice.it.Sql;
 import io.sluice.it.TestClusters;
 import io.sluice.tools.local.LocalNode;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -165,18 +162,7 @@ class Version040DataIT {
     return Sql.as("root", "cloud-test-password", cloud);
   }
 
-  private static void eventually(ThrowingRunnable assertion) {
-    await().atMost(Duration.ofSeconds(90)).ignoreExceptions().untilAsserted(assertion);
-  }
-
-  /** Returns all points by series, each as {@code time=value}. */
   private static Map<String, String> points(Sql sql) throws Exception {
-    Map<String, String> series = new TreeMap<>();
-    for (String point : sql.points("SELECT ** FROM root")) {
-      String[] fields = point.split(" ", -1);
-      long time = Long.parseLong(fields[1]) - ORIGIN;
-      series.merge(fields[0], time + "=" + fields[3], (earlier, later) -> earlier + " " + later);
-    }
-    return series;
+    return ReleasedData.points(sql, ORIGIN);
   }
 }
