@@ -1,6 +1,7 @@
 package io.sluice.sql;
 
 import io.sluice.common.time.TimeBase;
+import io.sluice.sql.builder.MisleadingTimes;
 import io.sluice.sql.builder.StatementBuilder;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.grammar.SqlGrammar;
@@ -66,6 +67,7 @@ public final class SqlParser {
     try {
       TimeContext moment = new TimeContext(TimeBase.UTC_MS, 0);
       return parse("select " + node + " from root.d." + node, moment, PredictionMode.SLL, null)
+                  .statement()
               instanceof Select select
           && !select.last()
           && select.columns().size() == 1
@@ -84,6 +86,20 @@ public final class SqlParser {
    *     possible one ({@link SqlException#SEMANTIC})
    */
   public static Statement parse(String sql, TimeBase base, Instant now) throws SqlException {
+    return read(sql, base, now).statement();
+  }
+
+  /** Returns the note on a stored statement, or an empty string. */
+  public static String noteOn(String sql) {
+    try {
+      return read(sql, TimeBase.UTC_MS, Instant.EPOCH).note();
+    } catch (SqlException reportedWhenItRuns) {
+      return "";
+    }
+  }
+
+  /** Like {@link #parse}, and also returns the note on the statement. */
+  public static ParsedStatement read(String sql, TimeBase base, Instant now) throws SqlException {
     if (sql.length() > STATEMENT_CHARS_MAX) {
       throw SqlException.syntax(
           1, 0, "a statement has at most " + STATEMENT_CHARS_MAX + " characters");
@@ -103,7 +119,7 @@ public final class SqlParser {
    * The fast SLL mode may refuse statements that the LL mode accepts, never the other way round. So
    * a refusal is checked in LL mode.
    */
-  private static Statement parseExactly(String sql, TimeContext moment) throws SqlException {
+  private static ParsedStatement parseExactly(String sql, TimeContext moment) throws SqlException {
     try {
       return parse(sql, moment, PredictionMode.LL, null);
     } catch (ParseRefusal refusal) {
@@ -126,7 +142,7 @@ public final class SqlParser {
     }
   }
 
-  private static Statement parse(
+  private static ParsedStatement parse(
       String sql, TimeContext moment, PredictionMode mode, String meant) {
     BoundedLexer lexer = new BoundedLexer(CharStreams.fromString(sql));
     SqlGrammar grammar = new SqlGrammar(new UnbufferedTokenStream<>(lexer));
@@ -137,6 +153,7 @@ public final class SqlParser {
     ReadAlong readAlong = new ReadAlong(moment, lexer);
     grammar.addParseListener(readAlong);
     SqlGrammar.SingleStatementContext tree = grammar.singleStatement();
-    return new StatementBuilder(moment, readAlong.rows()).visit(tree);
+    String note = MisleadingTimes.check(tree.statement());
+    return new ParsedStatement(new StatementBuilder(moment, readAlong.rows()).visit(tree), note);
   }
 }

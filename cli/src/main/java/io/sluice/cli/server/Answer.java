@@ -6,5 +6,5 @@ public sealed interface Answer {
   record Done(String note) implements Answer {}
 
   /** Its rows, to be closed by who reads them. */
-  record Rows(ResultRows rows) implements Answer {}
+  record Rows(String note, ResultRows rows) implements Answer {}
 }

@@ -156,6 +156,7 @@ public final class ServerConnection implements AutoCloseable {
 
   private Answer.Rows rows(String statement, TSExecuteStatementResp response, ZoneId zone) {
     return new Answer.Rows(
+        Objects.toString(response.getStatus().getMessage(), ""),
         new ResultRows(
             new IoTDBRpcDataSet(
                 statement,

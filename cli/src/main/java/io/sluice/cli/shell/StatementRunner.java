@@ -159,13 +159,15 @@ public final class StatementRunner implements AutoCloseable {
     Answer answer = server.execute(statement, address.zone());
     if (answer instanceof Answer.Rows withRows) {
       try (ResultRows rows = withRows.rows()) {
-        return print(rows, beginMs);
+        Outcome outcome = print(rows, beginMs);
+        printNote(statement, withRows.note());
+        return outcome;
       } catch (IOException e) {
         return failed("cannot print the rows: " + e.getMessage());
       }
     }
     messages.println("Msg: The statement is executed successfully.");
-    if (answer instanceof Answer.Done done && !NO_NOTE.contains(done.note())) {
+    if (answer instanceof Answer.Done done) {
       printNote(statement, done.note());
     }
     return Outcome.DONE;
@@ -173,6 +175,9 @@ public final class StatementRunner implements AutoCloseable {
 
   /** Prints the summary of a LOAD as its result, and other notes where scripts do not read them. */
   private void printNote(String statement, String note) {
+    if (NO_NOTE.contains(note)) {
+      return;
+    }
     if (LOAD.matcher(statement).lookingAt()) {
       messages.println(note);
     } else {

@@ -6,6 +6,17 @@ import java.util.List;
 
 /** The result of a successful statement. */
 public sealed interface StatementResult {
+  /** Returns this result with a further remark for the user, which may be empty. */
+  default StatementResult withNote(String more) {
+    if (more.isEmpty()) {
+      return this;
+    }
+    if (this instanceof Rows rows) {
+      return new Rows(rows.columns, rows.withTime, rows.blocks, (rows.note + " " + more).strip());
+    }
+    return this instanceof Done done ? new Done((done.note + " " + more).strip()) : this;
+  }
+
   /**
    * Executed; there are no rows to show.
    *
@@ -25,6 +36,10 @@ public sealed interface StatementResult {
    *
    * @param withTime whether the blocks' time column is shown
    */
-  record Rows(List<ResultColumn> columns, boolean withTime, RowBlocks blocks)
-      implements StatementResult {}
+  record Rows(List<ResultColumn> columns, boolean withTime, RowBlocks blocks, String note)
+      implements StatementResult {
+    public Rows(List<ResultColumn> columns, boolean withTime, RowBlocks blocks) {
+      this(columns, withTime, blocks, "");
+    }
+  }
 }

@@ -9,6 +9,7 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.TimeScale;
 import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
+import io.sluice.sql.SqlParser;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -46,7 +47,17 @@ record QueryTable(TimeBase base) {
           nullIfEmpty(joined(results.excluded())),
           results.request().map(request -> period(request.times())).orElse(null));
     }
-    return table.result();
+    return table.result().withNote(noteOn(queries));
+  }
+
+  private static String noteOn(List<ContinuousQueryInfo> queries) {
+    for (ContinuousQueryInfo query : queries) {
+      String note = SqlParser.noteOn(query.getStatement());
+      if (!note.isEmpty()) {
+        return "Query " + query.getName() + ": " + note;
+      }
+    }
+    return "";
   }
 
   private static Optional<QueryProgress> progressOf(ContinuousQueryInfo query) {

@@ -63,6 +63,11 @@ public final class Cursor implements Result, AutoCloseable {
     return rows.withTime();
   }
 
+  @Override
+  public String note() {
+    return rows.note();
+  }
+
   /**
    * Passes rows to the sink until it consumes none or the result ends.
    *

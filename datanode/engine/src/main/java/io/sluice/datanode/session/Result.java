@@ -2,6 +2,9 @@ package io.sluice.datanode.session;
 
 /** The result of a successful statement: a {@link Cursor} if it returns rows. */
 public sealed interface Result permits Result.Done, Cursor {
+  /** Returns a remark for the user, which is usually empty. */
+  String note();
+
   /**
    * The result of a statement that returns no rows.
    *

@@ -19,6 +19,7 @@ import io.sluice.datanode.statement.UserView;
 import io.sluice.datanode.statement.schema.LegalPath;
 import io.sluice.datanode.statement.sender.ReceiptLedger;
 import io.sluice.datanode.write.WriteOutcome;
+import io.sluice.sql.ParsedStatement;
 import io.sluice.sql.SqlParser;
 import io.sluice.sql.statement.SelectInto;
 import io.sluice.sql.statement.Statement;
@@ -194,16 +195,20 @@ public final class Session implements AutoCloseable {
 
   private StatementResult plan(String sql, StatementContext context) throws StatusException {
     StatementExecutor executor = services.statements();
-    Statement statement = executor.parse(sql, context);
+    ParsedStatement parsed = executor.parse(sql, context);
+    Statement statement = parsed.statement();
     if (!(statement instanceof SelectInto)) {
-      return executor.execute(sql, statement, context);
+      return executor.execute(sql, statement, context).withNote(parsed.note());
     }
     Consumer<StatusException> onFailure =
         cause -> rejections.record("SELECT INTO", 1, WriteOutcome.refused(cause));
     try {
       StatementResult.Rows rows = (StatementResult.Rows) executor.execute(statement, context);
       return new StatementResult.Rows(
-          rows.columns(), rows.withTime(), new WatchedBlocks(rows.blocks(), onFailure));
+          rows.columns(),
+          rows.withTime(),
+          new WatchedBlocks(rows.blocks(), onFailure),
+          parsed.note());
     } catch (StatusException e) {
       onFailure.accept(e);
       throw e;

@@ -38,6 +38,7 @@ import io.sluice.datanode.statement.pipe.ReceivedPipes;
 import io.sluice.datanode.statement.pipe.SinkMove;
 import io.sluice.datanode.statement.running.QueryStatements;
 import io.sluice.datanode.statement.running.RunningQueries;
+import io.sluice.datanode.statement.schema.DateAsNumber;
 import io.sluice.datanode.statement.schema.QuotaStatements;
 import io.sluice.datanode.statement.sender.JoinStatements;
 import io.sluice.datanode.statement.sender.ProblemStatements;
@@ -51,6 +52,7 @@ import io.sluice.datanode.write.DefaultStorage;
 import io.sluice.datanode.write.InferredTypes;
 import io.sluice.datanode.write.PointWriter;
 import io.sluice.datanode.write.WriteOutcome;
+import io.sluice.sql.ParsedStatement;
 import io.sluice.sql.SqlParser;
 import io.sluice.sql.refusal.SqlException;
 import io.sluice.sql.statement.ClusterStatement;
@@ -275,7 +277,8 @@ public final class StatementExecutor {
    * @throws StatusException with the code and text for the client
    */
   public StatementResult execute(String sql, StatementContext context) throws StatusException {
-    return execute(sql, parse(sql, context), context);
+    ParsedStatement parsed = parse(sql, context);
+    return execute(sql, parsed.statement(), context).withNote(parsed.note());
   }
 
   /**
@@ -314,6 +317,7 @@ public final class StatementExecutor {
     }
     if (statement instanceof DeleteData delete) {
       List<PathPattern> series = delete.patterns().stream().map(PathPattern::of).toList();
+      DateAsNumber.reject(regions, series, delete.times());
       view.schema().deleteData(series, delete.times());
       return new StatementResult.Done(continuousQueries.noteOnDeletion(series, delete.times()));
     }
@@ -396,7 +400,7 @@ public final class StatementExecutor {
     PointWriter writer = null;
     for (String sql : sqls) {
       try {
-        Statement statement = parse(sql, context);
+        Statement statement = parse(sql, context).statement();
         if (statement instanceof Insert insert) {
           writer =
               views.allowed(context.account(), StatementNeeds.of(insert, context.user())).writer();
@@ -461,12 +465,12 @@ public final class StatementExecutor {
   }
 
   /** Parses a statement in the session's time zone. */
-  public Statement parse(String sql, StatementContext context) throws StatusException {
+  public ParsedStatement parse(String sql, StatementContext context) throws StatusException {
     if (sql == null) {
       throw new StatusException(StatusCode.SQL_PARSE_ERROR, "there is no statement");
     }
     try {
-      return SqlParser.parse(sql, new TimeBase(context.zone(), regions.precision()), clock.now());
+      return SqlParser.read(sql, new TimeBase(context.zone(), regions.precision()), clock.now());
     } catch (SqlException e) {
       throw new StatusException(e.code(), e.getMessage(), e);
     }

@@ -16,6 +16,7 @@ import io.sluice.datanode.membership.RemoteFailure;
 import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.tsfile.enums.TSDataType;
 
@@ -48,10 +49,12 @@ record ManagementRows(ZoneId zone, long nowMs) {
     RemoteFailure.check(answer.getStatus());
     ResultTable table =
         new ResultTable().text("Senders", "Pipe", "Attribute", "Value", "User", "Time");
+    List<Directive.Setting> settings = new ArrayList<>();
     for (DirectivesInfo stored : answer.getDirectives()) {
       for (Directive directive :
           Fields.decode(stored.getDirectives(), ManagementBytes::readDirectives)) {
         var setting = (Directive.Setting) directive;
+        settings.add(setting);
         table.row(
             stored.getSenders(),
             orNull(stored.getPipe()),
@@ -61,15 +64,17 @@ record ManagementRows(ZoneId zone, long nowMs) {
             ShownTime.of(setting.id(), zone));
       }
     }
-    return table.result();
+    return table.result().withNote(noteOn(settings));
   }
 
   StatementResult received(Catalog catalog) {
     ResultTable table = new ResultTable().text("PipeSink", "Attribute", "Value", "User", "Time");
+    List<Directive.Setting> settings = new ArrayList<>();
     for (ReceivedSettingInfo info :
         catalog.isSetReceived() ? catalog.getReceived() : List.<ReceivedSettingInfo>of()) {
       ReceivedSetting received = Fields.decode(info.getSetting(), ReceivedSetting::read);
       Directive.Setting setting = received.setting();
+      settings.add(setting);
       table.row(
           received.sink(),
           setting.attribute(),
@@ -77,7 +82,15 @@ record ManagementRows(ZoneId zone, long nowMs) {
           setting.user(),
           ShownTime.of(setting.id(), zone));
     }
-    return table.result();
+    return table.result().withNote(noteOn(settings));
+  }
+
+  static String noteOn(List<Directive.Setting> settings) {
+    return settings.stream()
+        .map(SettingParser::noteOn)
+        .filter(note -> !note.isEmpty())
+        .findFirst()
+        .orElse("");
   }
 
   StatementResult requests(List<SenderEvent> events) {

@@ -44,10 +44,10 @@ public record ManagementStatements(
       throws StatusException {
     regions.features().require(Feature.SENDER_MANAGEMENT);
     if (statement instanceof ManagementStatement.Set set) {
-      return direct(
-          set.senders(),
-          set.pipe(),
-          parse(set, user).stream().<Directive>map(ParsedSetting::setting).toList());
+      List<Directive.Setting> settings =
+          parse(set, user).stream().map(ParsedSetting::setting).toList();
+      return direct(set.senders(), set.pipe(), List.copyOf(settings))
+          .withNote(ManagementRows.noteOn(settings));
     } else if (statement instanceof ManagementStatement.DryRun dryRun) {
       ManagementStatement.Set set = dryRun.change();
       regions.features().require(Feature.MANAGED_KINDS);
@@ -115,6 +115,13 @@ public record ManagementStatements(
       throw new StatusException(
           StatusCode.PIPESINK_ERROR,
           "MQTT rules, TTLs and continuous queries concern the whole sender. Set them without PIPE, host and port.");
+    }
+    for (Directive.Setting setting : settings) {
+      String mistake =
+          setting.attribute().equals(ManagedKind.TTL.key()) ? SettingParser.noteOn(setting) : "";
+      if (!mistake.isEmpty()) {
+        throw new StatusException(StatusCode.PIPESINK_ERROR, mistake);
+      }
     }
     return parser.parse(settings);
   }

@@ -15,6 +15,7 @@ import io.sluice.common.ttl.DatabaseTtl;
 import io.sluice.datanode.query.into.Footprint;
 import io.sluice.datanode.statement.pipe.ManagedSettings;
 import io.sluice.sql.SqlParser;
+import io.sluice.sql.builder.MisleadingTimes;
 import io.sluice.sql.refusal.SqlException;
 import io.sluice.sql.statement.ContinuousQueryStatement;
 import io.sluice.sql.statement.Statement;
@@ -25,9 +26,11 @@ import java.util.HashMap;
 import java.util.IntSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Parses settings. The receiver does that to reject mistakes early, and each sender does it again.
@@ -101,10 +104,43 @@ public record SettingParser(
         .collect(Collectors.joining("\n"));
   }
 
+  /** Returns the note on a misleading time in a setting, or an empty string. */
+  static String noteOn(Directive.Setting setting) {
+    try {
+      Stream<String> notes = Stream.empty();
+      if (setting.attribute().equals(ManagedKind.TTL.key())) {
+        notes =
+            entries(setting).stream()
+                .flatMap(entry -> MisleadingTimes.ofDuration(durationOf(entry)).stream());
+      } else if (setting.attribute().equals(ManagedKind.CONTINUOUS_QUERIES.key())) {
+        notes = SqlParser.split(content(setting)).stream().map(SqlParser::noteOn);
+      }
+      return notes
+          .filter(note -> !note.isEmpty())
+          .findFirst()
+          .map(note -> "Attribute " + setting.attribute() + ": " + note)
+          .orElse("");
+    } catch (SqlException | IllegalArgumentException reportedByParse) {
+      return "";
+    }
+  }
+
+  private static List<String> entries(Directive.Setting ttls) {
+    return PatternList.split(content(ttls).replaceAll(",?\n+", ","), ENTRIES_MAX);
+  }
+
+  private static String durationOf(String entry) {
+    int start = entry.length();
+    while (start > 0 && Character.isLetterOrDigit(entry.charAt(start - 1))) {
+      start--;
+    }
+    return entry.substring(start);
+  }
+
   private ParsedSetting ttls(Directive.Setting setting) {
     List<PathPattern> paths = new ArrayList<>();
     Map<String, Long> rules = new HashMap<>();
-    for (String entry : PatternList.split(content(setting).replaceAll(",?\n+", ","), ENTRIES_MAX)) {
+    for (String entry : entries(setting)) {
       if (entry.isEmpty()) {
         continue;
       }
@@ -123,15 +159,20 @@ public record SettingParser(
     return new ParsedSetting(setting, paths, rules, List.of());
   }
 
-  /**
-   * SET TTL reads 30 as milliseconds and 6M as minutes, which would expire a whole fleet's data.
-   */
+  /** SET TTL reads 30 as milliseconds, which would expire a whole fleet's data. */
   private TtlStatement.Set ttl(String entry) {
     String mistake =
         "'%s' is not a path and a duration such as root.plant.** 7d. Only the last node can be **, and the duration must be positive and needs a unit in lower case."
             .formatted(entry);
     try {
-      var ttl = (TtlStatement.Set) statement("SET TTL TO " + entry);
+      // SET TTL rejects 1M30s, but a value that an earlier version has stored keeps its meaning.
+      String duration = durationOf(entry);
+      var ttl =
+          (TtlStatement.Set)
+              statement(
+                  "SET TTL TO "
+                      + entry.substring(0, entry.length() - duration.length())
+                      + duration.toLowerCase(Locale.ROOT));
       PathPattern path = PathPattern.of(ttl.pattern());
       boolean hasUnit =
           ttl.ttlMs() == DatabaseTtl.INF || Character.isLowerCase(entry.charAt(entry.length() - 1));

@@ -94,4 +94,11 @@ class SettingParserTest {
         .contains("statement 2 is not CREATE");
     assertThat(verdict("continuous_queries", query + ";" + query)).contains("two queries");
   }
+
+  @Test
+  void aStoredCapitalMKeepsItsMeaningAndGetsANote() throws StatusException {
+    ParsedSetting stored = parse("ttl", "root.6M.** 1M30s").get(0);
+    assertThat(stored.ttlRules()).containsEntry("root.6M.**", 90_000L);
+    assertThat(SettingParser.noteOn(stored.setting())).contains("1mo30s");
+  }
 }

@@ -60,7 +60,7 @@ public final class SqlApi {
     if (result instanceof Cursor cursor) {
       answer.read(cursor);
     }
-    return answer.toResponse(result instanceof Result.Done done ? done.note() : "", clock.nowMs());
+    return answer.toResponse(result.note(), clock.nowMs());
   }
 
   private void read(Cursor cursor) throws StatusException {

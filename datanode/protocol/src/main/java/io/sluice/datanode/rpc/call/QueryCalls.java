@@ -196,7 +196,8 @@ final class QueryCalls {
       places.add(column.block());
       placeOfName.put(column.name(), column.block());
     }
-    TSExecuteStatementResp answer = new TSExecuteStatementResp(Answers.success());
+    TSExecuteStatementResp answer =
+        new TSExecuteStatementResp(Answers.of(StatusCode.SUCCESS, rows.note()));
     answer.setColumns(names);
     answer.setDataTypeList(types);
     answer.setIgnoreTimeStamp(!rows.withTime());

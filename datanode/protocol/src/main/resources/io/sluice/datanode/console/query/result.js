@@ -58,6 +58,7 @@ export function resultView(result, elapsedMs, signal) {
     "section",
     { class: "card result" },
     header,
+    result.note !== "" && notice("warn", result.note),
     result.truncated && truncation(result),
     body,
   );
