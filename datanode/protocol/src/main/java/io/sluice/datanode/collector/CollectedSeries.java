@@ -1,18 +1,16 @@
 package io.sluice.datanode.collector;
 
-import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.collector.core.Batch;
+import io.sluice.datanode.collector.core.StoredSamples;
 import io.sluice.datanode.collector.core.Ticks;
 import io.sluice.datanode.collector.core.Variable;
 import io.sluice.datanode.collector.port.SeriesStore;
 import io.sluice.datanode.ingest.Quality;
-import io.sluice.datanode.session.Cursor;
 import io.sluice.datanode.session.Session;
 import io.sluice.datanode.session.Sessions;
 import io.sluice.datanode.session.TypedRow;
-import io.sluice.sql.SqlParser;
 import io.sluice.sql.statement.SeriesStatement;
 import io.sluice.storage.point.SeriesInfo;
 import java.io.IOException;
@@ -26,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.tsfile.enums.TSDataType;
@@ -85,8 +82,7 @@ final class CollectedSeries implements SeriesStore {
       for (int i = 0; i < part.size() && !causes.isEmpty(); i++) {
         Variable variable = part.get(i).variable();
         Optional.ofNullable(
-                causes.getOrDefault(
-                    variable.series(), causes.get(variable.device() + "." + variable.quality())))
+                causes.getOrDefault(variable.series(), causes.get(variable.qualitySeries())))
             .ifPresent(cause -> rejected.put(variable, cause));
       }
       from += part.size();
@@ -161,40 +157,24 @@ final class CollectedSeries implements SeriesStore {
   }
 
   private List<Batch.Sample> marksOf(List<Batch.Hole> holes) throws IOException {
-    List<Batch.Sample> marks = new ArrayList<>();
     try (Session session = open(sessions)) {
-      for (Batch.Hole hole : holes) {
-        hole.markAfter(previousPoint(session, hole), Ticks.step(precision)).ifPresent(marks::add);
-      }
+      return new SampleReader(session).marksOf(holes);
     } catch (StatusException e) {
-      throw new IOException("cannot read the last points: " + e.getMessage(), e);
+      throw unreadable(e);
     }
-    return marks;
   }
 
-  private long previousPoint(Session session, Batch.Hole hole) throws StatusException {
-    String device =
-        PathPattern.split(hole.variable().device()).stream()
-            .skip(1)
-            .map(SqlParser::spelling)
-            .collect(Collectors.joining("."));
-    String sql =
-        "SELECT "
-            + SqlParser.spelling(hole.variable().quality())
-            + " FROM root."
-            + device
-            + " WHERE time < "
-            + Ticks.toTimestamp(hole.until(), precision)
-            + " ORDER BY time DESC LIMIT 1";
-    var time = new AtomicLong(Ticks.NONE);
-    try (Cursor cursor = (Cursor) session.execute(sql, Session.NO_TIMEOUT)) {
-      cursor.read(
-          block -> {
-            time.set(Ticks.ofTimestamp(block.getTimeByIndex(0), precision));
-            return block.getPositionCount();
-          });
+  @Override
+  public List<Batch.Sample> read(List<StoredSamples.Lookup> lookups) throws IOException {
+    try (Session session = open(sessions)) {
+      return new SampleReader(session).read(lookups);
+    } catch (StatusException e) {
+      throw unreadable(e);
     }
-    return time.get();
+  }
+
+  private static IOException unreadable(StatusException cause) {
+    return new IOException("cannot read the last points: " + cause.getMessage(), cause);
   }
 
   @Override

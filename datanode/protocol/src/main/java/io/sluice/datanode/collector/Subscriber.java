@@ -7,6 +7,7 @@ import io.sluice.datanode.collector.core.EdgeClock;
 import io.sluice.datanode.collector.core.Notification;
 import io.sluice.datanode.collector.core.Progress;
 import io.sluice.datanode.collector.core.Recorder;
+import io.sluice.datanode.collector.core.StoredSamples;
 import io.sluice.datanode.collector.core.Subscription;
 import io.sluice.datanode.collector.core.Ticks;
 import io.sluice.datanode.collector.port.ServerException;
@@ -183,7 +184,7 @@ final class Subscriber {
     take(message);
   }
 
-  private boolean recoverNext() throws ServerException {
+  private boolean recoverNext() throws IOException {
     Optional<Notification> message =
         server.republish(ledger.subscription().id(), recorder.nextNumber());
     if (message.isPresent()) {
@@ -194,8 +195,9 @@ final class Subscriber {
     return message.isPresent();
   }
 
-  private void take(Notification message) {
-    recorder.accept(message, batch);
+  private void take(Notification message) throws IOException {
+    List<StoredSamples.Lookup> lookups = recorder.lookups(message);
+    recorder.accept(message, lookups.isEmpty() ? List.of() : context.series().read(lookups), batch);
     items.observe(message);
     uncommitted = true;
     if (message.kind() != Notification.Kind.KEEP_ALIVE) {

@@ -8,6 +8,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.access.Credentials;
 import io.sluice.datanode.collector.core.Batch;
+import io.sluice.datanode.collector.core.StoredSamples;
 import io.sluice.datanode.collector.core.Ticks;
 import io.sluice.datanode.collector.core.Variable;
 import io.sluice.datanode.ingest.IngestThreads;
@@ -152,6 +153,13 @@ class CollectedSeriesTest {
             List.of(), List.of(new Batch.Hole(variable, NOW - Ticks.SECOND, NOW + Ticks.SECOND))));
 
     assertThat(points(SqlParser.spelling(variable.quality()))).containsExactly("0=192", "1=500");
+    assertThat(
+            series.read(
+                List.of(
+                    new StoredSamples.Lookup(variable, NOW, NOW),
+                    new StoredSamples.Lookup(
+                        new Variable("new", "i=2", "root.new", "s"), NOW, NOW + Ticks.SECOND))))
+        .isEqualTo(valueOf(variable).samples());
   }
 
   @Test

@@ -8,6 +8,8 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random histories in which a fault can strike before any request, answer or write. */
 @Tag("input")
@@ -71,6 +73,42 @@ class CollectorSimulationTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {0, 3_000, 10_000, 120_000})
+  void coarseTimestampsLoseNoValue(long resolutionMs) throws Exception {
+    for (int seed = 0; seed < SEEDS / 4; seed++) {
+      var random = new SplittableRandom(seed);
+      var plant = new SimulatedPlant(FakePlc.Traits.CAPABLE, seed % 3 == 0 ? "clock=server" : "");
+      plant.plc.resolutionMs = resolutionMs;
+      long startMs = run(plant, random, () -> outage(plant, random, random.nextInt(5_000)));
+      assertThat(plant.missing(startMs, plant.plc.nowMs - 5_000)).as("seed " + seed).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, 3_000, 10_000, 120_000})
+  void aValueThatReturnsWithinOneTimestampIsNoRepeat(long resolutionMs) throws Exception {
+    var plant = new SimulatedPlant(FakePlc.Traits.CAPABLE);
+    plant.plc.resolutionMs = resolutionMs;
+    plant.plc.toggles = true;
+    long startMs = plant.plc.nowMs;
+    for (int round = 0; round < 40; round++) {
+      plant.run(3 + round % 7);
+      if (round % 2 == 0) {
+        plant.cutLink(500);
+      } else {
+        plant.restartEdge(500);
+      }
+    }
+    plant.run(10);
+    assertThat(
+            plant.points("fast").values().stream()
+                .map(String::valueOf)
+                .collect(Collectors.joining()))
+        .doesNotContain("00", "11")
+        .hasSizeGreaterThan((int) ((plant.plc.nowMs - startMs) / 1_000) - 4);
+  }
+
   /** Runs a history that ends calmly, and returns when its faults began. */
   private static long run(SimulatedPlant plant, SplittableRandom random, Runnable fault) {
     plant.run(10);
@@ -120,7 +158,7 @@ class CollectorSimulationTest {
           plc.change("optional");
         }
       }
-      // After a reboot, a clock that is ahead counts as the right one.
+        // After a reboot, a clock that is ahead counts as the right one.
       case 3 -> plc.clockErrorMs = random.nextInt(-1, plant.reboots ? 1 : 2) * 3_600_000L;
       case 4 -> outage(plant, random, random.nextInt(700_000));
       default -> outage(plant, random, random.nextInt(15_000));

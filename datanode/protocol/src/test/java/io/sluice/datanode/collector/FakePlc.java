@@ -36,6 +36,12 @@ final class FakePlc {
   /** The additional error of the times of messages. */
   long publishErrorMs;
 
+  /** The resolution of the timestamps of values; 0 if the server sends none. */
+  long resolutionMs = 1;
+
+  /** Whether the variables alternate between 0 and 1 instead. */
+  boolean toggles;
+
   long startMs = nowMs;
   int namespace = 1;
   long subscriptionIds;
@@ -112,11 +118,11 @@ final class FakePlc {
                 : new Reading(
                     handle,
                     TSDataType.INT64,
-                    change.value,
+                    toggles ? change.atMs / 1_000 % 2 : change.value,
                     Quality.GOOD,
                     item.overflow,
-                    change.sourceTime,
-                    change.sourceTime,
+                    timestampOf(change),
+                    timestampOf(change),
                     null));
         item.overflow = false;
       }
@@ -171,6 +177,12 @@ final class FakePlc {
 
   long time() {
     return (nowMs + clockErrorMs) * Ticks.MS;
+  }
+
+  private long timestampOf(Change change) {
+    return resolutionMs == 0
+        ? Ticks.NONE
+        : change.sourceTime - change.sourceTime % (resolutionMs * Ticks.MS);
   }
 
   void change(String variable) {

@@ -8,6 +8,7 @@ import io.sluice.datanode.collector.config.ServerAccess;
 import io.sluice.datanode.collector.core.Batch;
 import io.sluice.datanode.collector.core.EdgeClock;
 import io.sluice.datanode.collector.core.Progress;
+import io.sluice.datanode.collector.core.StoredSamples;
 import io.sluice.datanode.collector.core.Subscription;
 import io.sluice.datanode.collector.core.Ticks;
 import io.sluice.datanode.collector.core.Variable;
@@ -27,6 +28,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.apache.tsfile.enums.TSDataType;
 
 /**
  * Runs a real {@link Collector} against a {@link FakePlc}, with its series and its state in memory.
@@ -193,6 +195,27 @@ final class SimulatedPlant implements SeriesStore, StateStore {
               group.forEach(this::store);
             });
     return Map.of();
+  }
+
+  @Override
+  public List<Batch.Sample> read(List<StoredSamples.Lookup> lookups) {
+    tempt();
+    List<Batch.Sample> samples = new ArrayList<>();
+    for (StoredSamples.Lookup lookup : lookups) {
+      Variable variable = lookup.variable();
+      points(variable.quality())
+          .subMap(lookup.from() / Ticks.MS, lookup.until() / Ticks.MS + 1)
+          .forEach(
+              (ms, quality) ->
+                  samples.add(
+                      new Batch.Sample(
+                          variable,
+                          ms * Ticks.MS,
+                          TSDataType.INT64,
+                          points(variable.measurement()).get(ms),
+                          (Integer) quality)));
+    }
+    return samples;
   }
 
   private void store(Batch.Sample sample) {

@@ -10,6 +10,8 @@ package io.sluice.datanode.collector.core;
  *     Ticks#NONE}
  * @param delay how much older than {@code confirmed} the timestamp of a later value can be
  * @param trustedRun see {@link EdgeClock#trustedRun}
+ * @param substitutedUntil the latest timestamp that a stored reading got in place of its own, or
+ *     {@link Ticks#NONE}
  */
 public record Progress(
     long generation,
@@ -20,7 +22,8 @@ public record Progress(
     long delay,
     ClockOffsets offsets,
     Gaps gaps,
-    long trustedRun) {
+    long trustedRun,
+    long substitutedUntil) {
   public static final Progress NONE =
       new Progress(
           0,
@@ -31,7 +34,8 @@ public record Progress(
           0,
           ClockOffsets.NONE,
           Gaps.NONE,
-          EdgeClock.NO_RUN);
+          EdgeClock.NO_RUN,
+          Ticks.NONE);
 
   /** Returns whether the server has had a backlog for more than a minute. */
   public boolean lagsAt(long now) {

@@ -1,12 +1,16 @@
 package io.sluice.datanode.collector.core;
 
+import io.sluice.datanode.ingest.Quality;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Turns the messages of a subscription into samples and gaps, so that every value that the server
@@ -67,7 +71,7 @@ public final class Recorder {
       Listener listener) {
     this.edgeClock = edgeClock;
     this.options = options;
-    samples = new Samples(options, listener);
+    samples = new Samples(options, listener, saved.substitutedUntil());
     granted.ifPresent(this::change);
     generation = Math.max(saved.generation(), granted.map(Subscription::generation).orElse(0L));
     phase =
@@ -85,7 +89,16 @@ public final class Recorder {
 
   public Progress progress() {
     return new Progress(
-        generation, phase, sequence, confirmed, roundStart, delay, offsets, gaps, trustedRun);
+        generation,
+        phase,
+        sequence,
+        confirmed,
+        roundStart,
+        delay,
+        offsets,
+        gaps,
+        trustedRun,
+        samples.substitutedUntil());
   }
 
   public Optional<Subscription> subscription() {
@@ -145,7 +158,7 @@ public final class Recorder {
       confirmed = now;
       acceptedAt.clear();
       roundStart = Ticks.NONE;
-      samples.retain(Set.of());
+      samples.rewind();
     }
   }
 
@@ -201,8 +214,36 @@ public final class Recorder {
     sequence = nextNumber();
   }
 
-  /** Adds the next message to a batch. */
-  public void accept(Notification message, Batch batch) {
+  /** Returns the stored points that {@link #accept} needs for the next message. */
+  public List<StoredSamples.Lookup> lookups(Notification message) {
+    long published = publishTime(message).latest;
+    var window =
+        new Samples.Window(settled(), confirmed, published, Math.max(now, published), offsets);
+    // After the clock has gone back, the stored points are no predecessors, and they lie in a gap.
+    if (gaps.lostUntil() > window.now() + ClockOffsets.TOLERANCE) {
+      return List.of();
+    }
+    Map<Integer, List<StoredSamples.Lookup>> byHandle = new LinkedHashMap<>();
+    for (Reading reading : message.readings()) {
+      if (samples.isFirst(reading) && subscription.items().containsKey(reading.handle())) {
+        byHandle.computeIfAbsent(
+            reading.handle(),
+            handle ->
+                samples.lookups(reading, subscription.items().get(handle).variable(), window));
+      }
+    }
+    return byHandle.values().stream().flatMap(List::stream).toList();
+  }
+
+  /**
+   * Adds the next message to a batch.
+   *
+   * @param stored the answer to {@link #lookups}
+   */
+  public void accept(Notification message, List<Batch.Sample> stored, Batch batch) {
+    if (!stored.isEmpty()) {
+      recall(message, stored);
+    }
     PublishTime published = publishTime(message);
     now = Math.max(now, published.latest);
     if (message.kind() != Notification.Kind.REPEATED) {
@@ -223,6 +264,24 @@ public final class Recorder {
       case KEEP_ALIVE, COMPLETE -> endRound();
       case FINAL -> abandon();
       case PARTIAL, REPEATED -> {}
+    }
+  }
+
+  private void recall(Notification message, List<Batch.Sample> stored) {
+    Map<Variable, NavigableMap<Long, Batch.Sample>> points = new HashMap<>();
+    // The mark of a hole is no reading, so a value may replace it.
+    stored.stream()
+        .filter(point -> point.quality() != Quality.STALE)
+        .forEach(
+            point ->
+                points
+                    .computeIfAbsent(point.variable(), first -> new TreeMap<>())
+                    .put(point.time(), point));
+    for (Reading reading : message.readings()) {
+      Subscription.Item item = subscription.items().get(reading.handle());
+      if (item != null && samples.isFirst(reading) && points.containsKey(item.variable())) {
+        samples.recall(reading.handle(), new StoredSamples(points.get(item.variable())));
+      }
     }
   }
 

@@ -19,4 +19,8 @@ public record Variable(String path, String nodeId, String device, String measure
         ? measurement.substring(0, measurement.length() - 1) + Quality.SUFFIX + "`"
         : measurement + Quality.SUFFIX;
   }
+
+  public String qualitySeries() {
+    return device + "." + quality();
+  }
 }

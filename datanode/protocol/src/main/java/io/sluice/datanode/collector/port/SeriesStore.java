@@ -1,8 +1,10 @@
 package io.sluice.datanode.collector.port;
 
 import io.sluice.datanode.collector.core.Batch;
+import io.sluice.datanode.collector.core.StoredSamples;
 import io.sluice.datanode.collector.core.Variable;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -25,6 +27,9 @@ public interface SeriesStore {
    */
   Map<Variable, String> write(Batch batch, Optional<Receipt> receipt, boolean urgent)
       throws IOException;
+
+  /** Returns the stored points that the lookups ask for. */
+  List<Batch.Sample> read(List<StoredSamples.Lookup> lookups) throws IOException;
 
   /** Writes points of {@code @online}. */
   void mark(SortedMap<Long, Boolean> online) throws IOException;

@@ -5,6 +5,7 @@ import io.sluice.datanode.collector.core.ClockOffsets;
 import io.sluice.datanode.collector.core.Gaps;
 import io.sluice.datanode.collector.core.Progress;
 import io.sluice.datanode.collector.core.Subscription;
+import io.sluice.datanode.collector.core.Ticks;
 import io.sluice.datanode.collector.core.Variable;
 import java.io.DataInput;
 import java.io.DataOutput;
@@ -44,7 +45,7 @@ final class StateCodec {
     for (boolean online : gaps.unwritten().values()) {
       out.writeBoolean(online);
     }
-    out.writeLong(progress.trustedRun());
+    writeLongs(out, progress.trustedRun(), progress.substitutedUntil());
   }
 
   static void write(DataOutput out, Subscription subscription) throws IOException {
@@ -71,7 +72,7 @@ final class StateCodec {
     Fields.writeTexts(out, subscription.missing());
   }
 
-  static Progress readProgress(DataInput in) throws IOException {
+  static Progress readProgress(DataInput in, int version) throws IOException {
     Progress.Phase phase = Progress.Phase.valueOf(in.readUTF());
     return new Progress(
         in.readLong(),
@@ -87,7 +88,8 @@ final class StateCodec {
             new Gaps.Gap(in.readLong(), in.readLong()),
             readList(in),
             readMarks(in)),
-        in.readLong());
+        in.readLong(),
+        version == 1 ? Ticks.NONE : in.readLong());
   }
 
   private static SortedMap<Long, Boolean> readMarks(DataInput in) throws IOException {

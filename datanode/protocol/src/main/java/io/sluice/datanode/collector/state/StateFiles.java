@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.slf4j.Logger;
@@ -36,7 +37,8 @@ public final class StateFiles implements StateStore {
   private static final Logger LOG = LoggerFactory.getLogger(StateFiles.class);
   private static final String DIRECTORY = "collectors";
   private static final String PROGRESS = "progress";
-  private static final int VERSION = 1;
+  private static final int PROGRESS_VERSION = 2;
+  private static final int SUBSCRIPTION_VERSION = 1;
   private static final int HEADER_BYTES = 2 * Integer.BYTES;
   private static final int BLOCK_BYTES = 4_096;
 
@@ -83,9 +85,14 @@ public final class StateFiles implements StateStore {
                 decode(
                     blocks,
                     offset,
-                    in ->
-                        new Block(
-                            in.readLong(), StateCodec.readProgress(in), in.readUTF(), in.readUTF()))
+                    PROGRESS_VERSION,
+                    version ->
+                        in ->
+                            new Block(
+                                in.readLong(),
+                                StateCodec.readProgress(in, version),
+                                in.readUTF(),
+                                in.readUTF()))
                     .stream())
         .max(Comparator.comparingLong(Block::serial));
   }
@@ -96,7 +103,12 @@ public final class StateFiles implements StateStore {
     byte[] blocks = read(progressFile);
     allocated = blocks.length == 2 * BLOCK_BYTES;
     latest = latestIn(blocks).orElse(new Block(0, Progress.NONE, "", path));
-    subscription = decode(read(subscriptionFile), 0, StateCodec::readSubscription);
+    subscription =
+        decode(
+            read(subscriptionFile),
+            0,
+            SUBSCRIPTION_VERSION,
+            version -> StateCodec::readSubscription);
     if ((latest.serial == 0 && blocks.length > 0)
         || (subscription.isEmpty() && Files.exists(subscriptionFile))) {
       LOG.warn(
@@ -128,7 +140,8 @@ public final class StateFiles implements StateStore {
   @Override
   public void save(Subscription changed) throws IOException {
     createDirectory();
-    DurableFiles.replace(subscriptionFile, encode(out -> StateCodec.write(out, changed)));
+    DurableFiles.replace(
+        subscriptionFile, encode(SUBSCRIPTION_VERSION, out -> StateCodec.write(out, changed)));
     subscription = Optional.of(changed);
   }
 
@@ -149,6 +162,7 @@ public final class StateFiles implements StateStore {
             .put(
                 0,
                 encode(
+                    PROGRESS_VERSION,
                     out -> {
                       out.writeLong(block.serial);
                       StateCodec.write(out, block.progress);
@@ -190,10 +204,10 @@ public final class StateFiles implements StateStore {
     }
   }
 
-  private static byte[] encode(Fields.Writer encoder) throws IOException {
+  private static byte[] encode(int version, Fields.Writer encoder) throws IOException {
     var buffer = new ByteArrayOutputStream();
     buffer.write(new byte[HEADER_BYTES]);
-    buffer.write(VERSION);
+    buffer.write(version);
     encoder.write(new DataOutputStream(buffer));
     byte[] bytes = buffer.toByteArray();
     int length = bytes.length - HEADER_BYTES;
@@ -201,16 +215,19 @@ public final class StateFiles implements StateStore {
     return bytes;
   }
 
-  private static <T> Optional<T> decode(byte[] bytes, int offset, Fields.Reader<T> decoder) {
+  private static <T> Optional<T> decode(
+      byte[] bytes, int offset, int latestVersion, IntFunction<Fields.Reader<T>> decoders) {
     int start = offset + HEADER_BYTES;
     try (var in = new DataInputStream(new ByteArrayInputStream(bytes, offset, bytes.length))) {
       int length = in.readInt();
       boolean intact =
           length > 0
               && length <= bytes.length - start
-              && in.readInt() == checksum(bytes, start, length)
-              && in.readByte() == VERSION;
-      return intact ? Optional.of(decoder.read(in)) : Optional.empty();
+              && in.readInt() == checksum(bytes, start, length);
+      int version = in.readByte();
+      return intact && version >= 1 && version <= latestVersion
+          ? Optional.of(decoders.apply(version).read(in))
+          : Optional.empty();
     } catch (IOException e) {
       return Optional.empty();
     }

@@ -7,10 +7,13 @@ import io.sluice.datanode.collector.core.ClockOffsets;
 import io.sluice.datanode.collector.core.Gaps;
 import io.sluice.datanode.collector.core.Progress;
 import io.sluice.datanode.collector.core.Subscription;
+import io.sluice.datanode.collector.core.Ticks;
 import io.sluice.datanode.collector.core.Variable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,6 +38,10 @@ class StateFilesTest {
   private Path directory;
 
   private static Progress progress(long sequence) {
+    return progress(sequence, 15);
+  }
+
+  private static Progress progress(long sequence, long substitutedUntil) {
     return new Progress(
         1,
         Progress.Phase.DRAINING,
@@ -44,7 +51,8 @@ class StateFilesTest {
         5,
         new ClockOffsets(List.of(6L), 7),
         new Gaps(8, 9, new Gaps.Gap(10, 11), List.of(12L), new TreeMap<>(Map.of(13L, true))),
-        14);
+        14,
+        substitutedUntil);
   }
 
   @BeforeEach
@@ -64,7 +72,21 @@ class StateFilesTest {
   }
 
   @Test
-  void version1KeepsItsBytes() throws IOException {
+  void theProgressOfVersion1IsRead() throws IOException {
+    byte[] block =
+        HexFormat.of()
+            .parseHex(
+                "0000009bd6fb22660100000000000000030008445241494e494e47000000000000000100"
+                    + "000000000000020000000000000003000000000000000400000000000000050000000100"
+                    + "000000000000060000000000000007000000000000000800000000000000090000000000"
+                    + "00000a000000000000000b00000001000000000000000c00000001000000000000000d01"
+                    + "000000000000000e00016b0006726f6f742e70");
+    Files.write(directory.resolve("progress"), Arrays.copyOf(block, 8_192));
+    assertThat(new StateFiles(directory, "root.p").progress()).isEqualTo(progress(2, Ticks.NONE));
+  }
+
+  @Test
+  void theFilesKeepTheirBytes() throws IOException {
     var files = new StateFiles(directory, "root.p");
     assertThat(files.progress()).isEqualTo(progress(2));
     assertThat(files.subscription()).contains(SUBSCRIPTION);
@@ -73,7 +95,7 @@ class StateFilesTest {
             List.of(
                 DurableFiles.crc32c(directory.resolve("progress")),
                 DurableFiles.crc32c(directory.resolve("subscription"))))
-        .containsExactly(619793680, -507278028);
+        .containsExactly(1132438404, -507278028);
   }
 
   @Test
