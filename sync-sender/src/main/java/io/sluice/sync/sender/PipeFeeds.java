@@ -9,8 +9,10 @@ import io.sluice.sync.sender.net.Feed;
 import io.sluice.sync.sender.net.RegionFeed;
 import io.sluice.sync.sender.port.SourceRegion;
 import io.sluice.sync.sender.report.Shipped;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -142,25 +144,53 @@ final class PipeFeeds {
         .removeIf(
             feed -> {
               SourceRegion region = led.get(feed.getKey());
-              boolean gone = region == null || !ships(region);
+              boolean gone = region == null || !ships(region, led);
               if (gone) {
                 feed.getValue().close();
               }
               return gone;
             });
-    led.values().stream().filter(this::ships).forEach(region -> region.holdRows(spec.number()));
-    for (SourceRegion region : led.values()) {
+    List<SourceRegion> shipped =
+        led.values().stream().filter(region -> ships(region, led)).toList();
+    List<Feed> added = new ArrayList<>();
+    for (SourceRegion region : shipped) {
+      region.holdRows(spec.number());
       // The feeds of a stopped pipe are replaced too, because they note when rows are written.
-      boolean needed = ships(region) && (running || predecessors.containsKey(region.id()));
-      Feed added = needed ? add(region) : null;
-      if (added != null && running) {
-        added.run();
+      if (running || predecessors.containsKey(region.id())) {
+        Optional.ofNullable(add(region)).ifPresent(added::add);
       }
+    }
+    for (SourceRegion region : shipped) {
+      if (feeds.get(region.id()) instanceof RegionFeed feed) {
+        feed.waitFor(
+            region.awaitedDrops(spec.number()).stream()
+                .map(drop -> Optional.ofNullable((RegionFeed) feeds.get(drop)))
+                .toList());
+      }
+    }
+    if (running) {
+      added.forEach(Feed::run);
     }
   }
 
-  private boolean ships(SourceRegion region) {
-    return !excludes(region.id()) && region.shippedBy(spec.number());
+  private boolean ships(SourceRegion region, Map<UUID, SourceRegion> led) {
+    return !excludes(region.id())
+        && (region.shippedBy(spec.number()) || mayOvertakeDrops(region, led));
+  }
+
+  /**
+   * Returns whether the priority series of a recreated database may go before the bulk of the
+   * dropped one. A deletion would remove them.
+   */
+  private boolean mayOvertakeDrops(SourceRegion region, Map<UUID, SourceRegion> led) {
+    List<UUID> drops = region.awaitedDrops(spec.number());
+    return !drops.isEmpty()
+        && !spec.syncDeletions()
+        && !iotdb.inUse()
+        && !terms.now().backlogOrder().priorities().isEmpty()
+        && drops.stream()
+            .map(led::get)
+            .allMatch(drop -> drop != null && drop.database().equals(region.database()));
   }
 
   private boolean selects(SourceRegion region) {

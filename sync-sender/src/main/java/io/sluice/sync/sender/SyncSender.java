@@ -451,10 +451,13 @@ public final class SyncSender implements AutoCloseable {
         .toList();
   }
 
-  /** Pipes known here whose receivers have all of a region up to {@code index}. Does not block. */
+  /**
+   * Pipes known here whose receivers need nothing more of a region that was dropped at {@code
+   * index}. Does not block.
+   */
   public synchronized List<Long> past(UUID region, long index) {
     return pipes.values().stream()
-        .filter(pipe -> pipe.excludes(region) || pipe.shipped(region).position() >= index)
+        .filter(pipe -> pipe.excludes(region) || pipe.shipped(region).hasDeliveredDrop(index))
         .map(pipe -> pipe.spec().number())
         .toList();
   }

@@ -352,4 +352,39 @@ class DroppedDatabaseTest extends ConnectedClusters {
         .filter(applied -> applied.getKey().regionId().toString().equals(drop.getRegionUuid()))
         .allMatch(applied -> applied.getValue().index() == drop.getIndex());
   }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @Tag("essential")
+  void theAlarmsOfARecreatedDatabaseDoNotWaitForTheOldBulk(boolean deletions) throws Exception {
+    syncDeletions = deletions;
+    String alarm = "root.vehicle.alarm";
+    sinkOptions =
+        sink ->
+            sink.setLinkAttributes(Map.of("priority", alarm + ".*", "byte_budget", "1kB/month"));
+    edge.write(tablet(DEVICE, 1_000, 500, 20), DEVICE);
+    run(1);
+    await().atMost(PATIENCE).until(() -> edge.pipes().reports().toString().contains("used up"));
+    edge.write(row(DEVICE, "level", 1, 111), DEVICE);
+    edge.write(row(alarm, "code", 1, 111), alarm);
+    drop("root.vehicle", 1L);
+    edge.write(row(DEVICE, "level", 1, 222), DEVICE);
+    edge.write(row(alarm, "code", 1, 222), alarm);
+
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(
+            () -> {
+              settle();
+              assertThat(cloud.points().entrySet()).containsAnyElementsOf(edge.points().entrySet());
+            });
+    assertThat(cloud.points().keySet()).noneMatch(point -> point.contains("level"));
+
+    sinkOptions = sink -> sink.setLinkAttributes(Map.of("priority", alarm + ".*"));
+    operate(PipeOperation.START, 1);
+    awaitGone();
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(() -> assertThat(cloud.points()).containsAllEntriesOf(edge.points()));
+  }
 }

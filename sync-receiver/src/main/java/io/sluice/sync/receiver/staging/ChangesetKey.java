@@ -30,6 +30,14 @@ public record ChangesetKey(Source source, long start, long end, long lengthBytes
     out.writeInt(crc32c);
   }
 
+  /** Returns whether this changeset seems to have the content of an earlier one. */
+  boolean repeats(ChangesetKey earlier) {
+    return crc32c == earlier.crc32c
+        && lengthBytes == earlier.lengthBytes
+        && earlier.end < end
+        && source.equals(earlier.source);
+  }
+
   /** A file name of hex digits, made of the key's hash and nothing a sender chose. */
   String fileName() {
     var bytes = new ByteArrayOutputStream();

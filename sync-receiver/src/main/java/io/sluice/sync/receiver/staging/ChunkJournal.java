@@ -9,7 +9,9 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Optional;
@@ -90,6 +92,12 @@ final class ChunkJournal implements AutoCloseable {
     }
     var key = new ByteArrayInputStream(found.array(), KEY_OFFSET, SOURCE_BYTES);
     return Optional.of(SyncBytes.readSource(new DataInputStream(key)));
+  }
+
+  /** Copies the entries of a journal into one for another key. */
+  static void copy(Path from, Path to, ChangesetKey key) throws IOException {
+    Files.copy(from, to, StandardCopyOption.REPLACE_EXISTING);
+    Files.write(to, header(key), StandardOpenOption.WRITE);
   }
 
   static byte[] header(ChangesetKey key) throws IOException {

@@ -5,7 +5,9 @@ import io.sluice.common.sync.Source;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -43,6 +45,9 @@ public final class StagingArea {
 
   /** Of {@link #held}, those that are being made durable. */
   private final Set<PartialFile> syncing = new HashSet<>();
+
+  /** The keys of the files that this process has admitted. */
+  private final Map<String, ChangesetKey> keys = new HashMap<>();
 
   private final AtomicLong foreignConnections = new AtomicLong();
 
@@ -113,10 +118,50 @@ public final class StagingArea {
       if (former != null) {
         former.close();
       }
+      inherit(key);
       file = open(key);
       return Optional.of(file);
     } finally {
       opened(key, file);
+    }
+  }
+
+  /**
+   * Begins a new file with what has arrived of the same content in an earlier range. A slice of a
+   * gap gets a new range whenever new rows overtake it. The bytes are copied, because a session may
+   * still hold the earlier file, and opening the copy verifies them.
+   */
+  private void inherit(ChangesetKey key) throws IOException {
+    String name = key.fileName();
+    String earlier = register(key).map(ChangesetKey::fileName).orElse(null);
+    if (earlier == null || Files.exists(folder.resolve(name + CONTENT))) {
+      return;
+    }
+    try {
+      // A checksum does not identify a file. It can only confirm that the remaining bytes match.
+      long arrived = Files.size(folder.resolve(earlier + CONTENT));
+      if (arrived > 0 && arrived < key.lengthBytes()) {
+        ChunkJournal.copy(folder.resolve(earlier + JOURNAL), folder.resolve(name + JOURNAL), key);
+        Files.copy(folder.resolve(earlier + CONTENT), folder.resolve(name + CONTENT));
+        deleteIfIdle(earlier);
+      }
+    } catch (NoSuchFileException deletedMeanwhile) {
+      Files.deleteIfExists(folder.resolve(name + JOURNAL));
+    }
+  }
+
+  /** Returns the last earlier changeset with the same content. */
+  private synchronized Optional<ChangesetKey> register(ChangesetKey key) {
+    keys.put(key.fileName(), key);
+    return keys.values().stream()
+        .filter(key::repeats)
+        .max(Comparator.comparingLong(ChangesetKey::end));
+  }
+
+  private synchronized void deleteIfIdle(String name) throws IOException {
+    if (idle.containsKey(name)) {
+      delete(name);
+      reservedBytes -= idle.remove(name);
     }
   }
 
@@ -239,6 +284,7 @@ public final class StagingArea {
   }
 
   private void delete(String name) throws IOException {
+    keys.remove(name);
     Files.deleteIfExists(folder.resolve(name + CONTENT));
     Files.deleteIfExists(folder.resolve(name + JOURNAL));
   }

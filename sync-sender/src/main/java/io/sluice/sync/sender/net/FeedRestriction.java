@@ -6,6 +6,7 @@ import io.sluice.sync.sender.core.FeedEvent;
 import io.sluice.sync.sender.core.link.Allowance;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 
 /**
  * Turns changes of a pipe's {@link Restriction} into events for one of its feeds. Runs on the
@@ -19,6 +20,7 @@ final class FeedRestriction {
   private static final long DRAIN_MS_MAX = 5_000;
 
   private final CurrentTerms terms;
+  private volatile Supplier<Allowance> limit = () -> Allowance.EVERYTHING;
   private Restriction told = Restriction.NONE;
   private BacklogOrder toldOrder = BacklogOrder.IN_ORDER;
   private OptionalLong drainsUntilMs = OptionalLong.empty();
@@ -27,9 +29,23 @@ final class FeedRestriction {
     this.terms = terms;
   }
 
+  /** Sets what this feed may send at most, whatever its sink allows. Any thread. */
+  void limitTo(Supplier<Allowance> most) {
+    limit = most;
+  }
+
+  /** Returns what applies now. Any thread. */
+  Restriction current() {
+    Restriction sink = terms.restriction();
+    Allowance most = limit.get();
+    return most == Allowance.EVERYTHING || sink.mode() == Allowance.NOTHING
+        ? sink
+        : new Restriction(most, sink.health());
+  }
+
   /** Returns whether the feed knows which data may be sent now. */
   boolean isCurrent() {
-    return !drains() && terms.restriction().mode() == told.mode();
+    return !drains() && current().mode() == told.mode();
   }
 
   /** Returns whether the session ends as soon as its bytes in flight have arrived. */
@@ -43,7 +59,7 @@ final class FeedRestriction {
    * @param inFlight whether rows or chunks of a file are unacknowledged
    */
   Optional<FeedEvent> poll(boolean inFlight, long nowMs) {
-    Restriction now = terms.restriction();
+    Restriction now = current();
     BacklogOrder order = terms.now().backlogOrder();
     boolean newSession = drains() || now.mode() != told.mode() || !order.equals(toldOrder);
     if (newSession && inFlight) {

@@ -114,7 +114,7 @@ final class OpenChangesets {
       Pace pace =
           session.pace(
               order,
-              terms.budgetUsedUp(),
+              terms.budgetUsedUp() || allowance == Allowance.PRIORITY_ONLY,
               region.holdsBulk(pipe.number()),
               wanted.turn(),
               clock.nowMs());

@@ -22,6 +22,7 @@ import io.sluice.sync.sender.port.SourceRegion;
 import io.sluice.sync.sender.report.FeedReport;
 import io.sluice.sync.sender.report.Shipped;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
@@ -302,6 +303,28 @@ public final class RegionFeed implements Feed {
     }
   }
 
+  /**
+   * Sets the feeds of the dropped regions whose points must arrive first. One that does not exist
+   * has sent nothing. Any thread.
+   */
+  public void waitFor(List<Optional<RegionFeed>> drops) {
+    restriction.limitTo(
+        () -> {
+          if (drops.isEmpty()) {
+            return Allowance.EVERYTHING;
+          }
+          return drops.stream()
+                  .allMatch(drop -> drop.filter(RegionFeed::hasFinishedPriorities).isPresent())
+              ? Allowance.PRIORITY_ONLY
+              : Allowance.NOTHING;
+        });
+  }
+
+  private boolean hasFinishedPriorities() {
+    return region.hasFinishedPriorities(
+        pipe.number(), state.position(), terms.now().backlogOrder());
+  }
+
   /** How it is doing. Any thread; may block for the region. */
   @Override
   public FeedReport report() {
@@ -310,7 +333,7 @@ public final class RegionFeed implements Feed {
     long completeTo = region.completeTo(pipe.number(), position);
     long lastDataIndex = region.lastDataIndex();
     // The core counts as caught up when it has sent all that it may.
-    Allowance allowance = terms.restriction().mode();
+    Allowance allowance = restriction.current().mode();
     boolean heldBack = allowance != Allowance.EVERYTHING && position < lastDataIndex;
     boolean bulkWaits = allowance == Allowance.PRIORITY_ONLY;
     boolean gapless = completeTo == position && !(bulkWaits && heldBack);

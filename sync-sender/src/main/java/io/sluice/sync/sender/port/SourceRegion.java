@@ -1,5 +1,6 @@
 package io.sluice.sync.sender.port;
 
+import io.sluice.common.sync.BacklogOrder;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.PipeId;
 import io.sluice.common.sync.PipeScope;
@@ -25,6 +26,19 @@ public interface SourceRegion {
    * changes. Not blocking.
    */
   boolean shippedBy(long pipeNumber);
+
+  /** Returns the dropped regions for which the pipe makes this one wait. Not blocking. */
+  default List<UUID> awaitedDrops(long pipeNumber) {
+    return List.of();
+  }
+
+  /**
+   * Returns whether this region is dropped, and a pipe at this position has only its bulk left. Not
+   * blocking.
+   */
+  default boolean hasFinishedPriorities(long pipeNumber, long position, BacklogOrder order) {
+    return false;
+  }
 
   EpochHistory epochs();
 

@@ -24,4 +24,12 @@ public record Shipped(
     long begunTo,
     boolean deletions,
     PipeSelection selection,
-    UUID receiver) {}
+    UUID receiver) {
+  /**
+   * Returns whether a region that was dropped at an index is done. The deletion also empties its
+   * gaps.
+   */
+  public boolean hasDeliveredDrop(long index) {
+    return (deletions ? passedTo : position) >= index;
+  }
+}

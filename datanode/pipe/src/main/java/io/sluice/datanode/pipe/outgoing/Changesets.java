@@ -2,10 +2,12 @@ package io.sluice.datanode.pipe.outgoing;
 
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.rows.RowBatch;
+import io.sluice.common.sync.rows.RowSizes;
 import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.pipe.plan.CoverageRules;
 import io.sluice.datanode.pipe.plan.Plan;
+import io.sluice.datanode.pipe.plan.Planner;
 import io.sluice.datanode.pipe.plan.RegionFacts;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
@@ -21,6 +23,7 @@ import io.sluice.storage.tsfile.cut.TsFileCutter;
 import io.sluice.sync.sender.port.ChangesetFile;
 import io.sluice.sync.sender.port.ReadyRange;
 import io.sluice.sync.sender.port.ReadyRows;
+import io.sluice.sync.sender.port.RowBounds;
 import io.sluice.sync.sender.port.Wanted;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -87,7 +90,10 @@ final class Changesets {
           ofRows(plan, overwritten.removeFrom(columns, streamed.omissions()), slice.more(), wanted);
     } else if (content instanceof Plan.Sliced sliced) {
       SliceReader.Points points = slices.read(view, sliced, rows.holder(wanted.pipeNumber()));
-      body = ofRows(plan, points.columns(), true, wanted);
+      body =
+          isLargeValue(points.columns(), wanted)
+              ? Body.of(Optional.of(rows.file(points.columns(), fresh(plan))))
+              : ofRows(plan, points.columns(), true, wanted);
       written = points.written();
     } else if (content instanceof Plan.WholeFile whole) {
       body = Body.of(sealedFiles.make(whole.file(), whole.omissions(), overwritten, fresh(plan)));
@@ -117,6 +123,13 @@ final class Changesets {
     static Body of(Optional<ChangesetFile> file) {
       return new Body(file, Optional.empty());
     }
+  }
+
+  private static boolean isLargeValue(List<SeriesPoints> columns, Wanted wanted) {
+    return columns.size() == 1
+        && columns.get(0).count() == 1
+        && Planner.travelsAlone(
+            RowSizes.withNames(columns), wanted.rows().map(RowBounds::slicePoints).orElse(0));
   }
 
   private Body ofRows(Plan.Send plan, List<SeriesPoints> columns, boolean more, Wanted wanted)

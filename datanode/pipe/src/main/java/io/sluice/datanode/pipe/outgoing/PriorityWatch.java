@@ -51,8 +51,7 @@ final class PriorityWatch {
     PriorityClass bulk = PriorityClass.bulk(wanted.pace().order().priorities());
     Predicate<SeriesKey> urgent = key -> !bulk.includes(key) && selected.matches(key.path());
     RegionImage image = region.image();
-    if (Urgency.owesPriorities(
-            image.deferralsOf(wanted.pipeNumber()), position, wanted.pace(), canDivide)
+    if (Urgency.owesPriorities(image, wanted.pipeNumber(), position, wanted.pace(), canDivide)
         || deletes(image, position, wanted, urgent)) {
       return true;
     }

@@ -2,6 +2,7 @@ package io.sluice.datanode.pipe.outgoing;
 
 import io.sluice.common.feature.Feature;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.BacklogOrder;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.PipeId;
 import io.sluice.common.sync.PipeScope;
@@ -123,6 +124,16 @@ public final class RegionSource implements SourceRegion {
   @Override
   public boolean shippedBy(long pipeNumber) {
     return order.ships(region.id(), pipeNumber);
+  }
+
+  @Override
+  public List<UUID> awaitedDrops(long pipeNumber) {
+    return order.awaitedDrops(region.id(), pipeNumber);
+  }
+
+  @Override
+  public boolean hasFinishedPriorities(long pipeNumber, long position, BacklogOrder backlogOrder) {
+    return Urgency.hasFinishedPriorities(region.image(), pipeNumber, position, backlogOrder);
   }
 
   @Override

@@ -51,9 +51,10 @@ public final class ShippingOrder {
     }
   }
 
-  private record PendingDrop(int id, String database, Set<Long> pipes) {
+  private record PendingDrop(UUID uuid, int id, String database, Set<Long> pipes) {
     static PendingDrop of(PartingRegion pendingDrop) {
       return new PendingDrop(
+          UUID.fromString(pendingDrop.getRegion().getUuid()),
           pendingDrop.getRegion().getId(),
           pendingDrop.getRegion().getDatabase(),
           Set.copyOf(pendingDrop.getPipeNumbers()));
@@ -78,6 +79,15 @@ public final class ShippingOrder {
 
   boolean ships(UUID region, long pipe) {
     return now().ships(region, pipe);
+  }
+
+  List<UUID> awaitedDrops(UUID region, long pipe) {
+    Known current = now();
+    RegionInfo info = current.live().get(region);
+    return current.pendingDrops().stream()
+        .filter(old -> info != null && old.precedes(info, pipe))
+        .map(PendingDrop::uuid)
+        .toList();
   }
 
   /** Rises whenever answers of {@link #ships} may have changed. */

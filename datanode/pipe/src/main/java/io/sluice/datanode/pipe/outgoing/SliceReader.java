@@ -6,6 +6,7 @@ import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.pipe.plan.Omissions;
 import io.sluice.datanode.pipe.plan.Plan;
+import io.sluice.datanode.pipe.plan.Planner;
 import io.sluice.storage.point.ExactConversion;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
@@ -120,15 +121,12 @@ final class SliceReader {
       try (var points =
           new SeriesWalk(reader, part.view(plan.omissions().deletions(series)), series, times)) {
         for (int cost = SERIES_POINTS; points.next(); cost = 0) {
-          if (left <= 0) {
+          long textBytes = points.value() instanceof Binary text ? text.getLength() : 0;
+          boolean alone = Planner.travelsAlone(textBytes, plan.points());
+          if (left <= 0 || (alone && left < size)) {
             return plan.slice().endingAt(Optional.of(new Slice.Place(series.key(), points.time())));
           }
-          left -=
-              cost
-                  + 1
-                  + (points.value() instanceof Binary text
-                      ? text.getLength() / TEXT_BYTES_PER_POINT
-                      : 0);
+          left = alone ? 0 : left - cost - 1 - textBytes / TEXT_BYTES_PER_POINT;
         }
       }
     }

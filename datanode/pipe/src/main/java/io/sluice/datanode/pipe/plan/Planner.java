@@ -27,6 +27,9 @@ import java.util.stream.LongStream;
  * </ol>
  */
 public final class Planner {
+  /** For a smaller value, the overhead of a file outweighs a repeated attempt. */
+  private static final long LARGE_VALUE_BYTES_MIN = 8 << 10;
+
   private final Outlook outlook;
   private final RegionFacts facts;
   private final long position;
@@ -78,6 +81,15 @@ public final class Planner {
         .anyMatch(
             file ->
                 recorded < file.end() && file.end() <= position && file.route().passes(receiver));
+  }
+
+  /**
+   * Returns whether a value is too large for a slice of this size. It then gets a slice of its own,
+   * which travels as a file. That file has the same content in every attempt, so its transfer can
+   * continue.
+   */
+  public static boolean travelsAlone(long valueBytes, int slicePoints) {
+    return valueBytes > Math.max(LARGE_VALUE_BYTES_MIN, 2L * slicePoints);
   }
 
   private Plan next() {

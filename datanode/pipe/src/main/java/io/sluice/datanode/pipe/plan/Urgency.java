@@ -1,8 +1,10 @@
 package io.sluice.datanode.pipe.plan;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.sync.BacklogOrder;
 import io.sluice.storage.region.defer.Deferrals;
 import io.sluice.storage.region.defer.Gap;
+import io.sluice.storage.region.image.RegionImage;
 import io.sluice.sync.sender.port.Pace;
 import java.util.List;
 import java.util.Optional;
@@ -20,14 +22,34 @@ public final class Urgency {
     return sendable(deferrals, Long.MAX_VALUE, pace).mapToInt(gap -> of(gap, pace)).min();
   }
 
-  /** Returns whether a receiver at this position may lack priority series because of a gap. */
+  /**
+   * Returns whether a receiver at this position may lack priority series because of a gap. A drop
+   * is as urgent as they are, because a new database of the same name waits for it.
+   */
   public static boolean owesPriorities(
-      Deferrals deferrals, long position, Pace pace, boolean canDivide) {
-    return deferrals.gaps().stream()
-        .anyMatch(
-            gap ->
-                !gap.isFinishedAt(position)
-                    && (!isBulk(gap, pace) || (canDivide && overtaking(gap, pace).isPresent())));
+      RegionImage image, long pipeNumber, long position, Pace pace, boolean canDivide) {
+    return (image.dropped() && position < image.droppedIndex())
+        || image.deferralsOf(pipeNumber).gaps().stream()
+            .anyMatch(
+                gap ->
+                    !gap.isFinishedAt(position)
+                        && (!isBulk(gap, pace)
+                            || (canDivide && overtaking(gap, pace).isPresent())));
+  }
+
+  /**
+   * Returns whether a dropped region can send no more points of a priority series, so that its
+   * successor may send these series.
+   */
+  public static boolean hasFinishedPriorities(
+      RegionImage image, long pipeNumber, long position, BacklogOrder order) {
+    return image.dropped()
+        && !owesPriorities(
+            image,
+            pipeNumber,
+            position,
+            new Pace(order, /* bulkPaused= */ true, Pace.Lag.NONE),
+            /* canDivide= */ true);
   }
 
   static Stream<Gap> sendable(Deferrals deferrals, long position, Pace pace) {

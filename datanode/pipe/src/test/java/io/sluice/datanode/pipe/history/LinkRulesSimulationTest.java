@@ -11,6 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.SimulationSize;
 import io.sluice.common.rpc.SenderBacklog;
+import io.sluice.common.time.TimeRange;
+import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesProperties;
 import io.sluice.storage.region.Writes;
 import io.sluice.storage.region.entry.LogEntry;
@@ -19,10 +21,12 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.tsfile.enums.TSDataType;
+import org.apache.tsfile.utils.Binary;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -117,6 +121,42 @@ class LinkRulesSimulationTest extends SiteCases {
     }
     site.deliver(10 * MINUTE);
     assertThat(pipe.receiver.contentBytes() - before).isLessThan(530_000);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {LIVE, PRIORITY, BOTH + " & byte_budget=100kB/day"})
+  void aLargeValueContinuesAfterNewRowsHaveOvertakenIt(String sink) throws Exception {
+    open(MOBILE.resetAfter(10 * SECOND), sink, Optional.empty());
+    pipe.heartbeatEvery(3_600);
+    byte[] photo = new byte[150_000];
+    new Random(1).nextBytes(photo);
+    var camera = new SeriesKey("root.db0.camera", "photo");
+    plant.noise("root.db0.boiler", 10);
+    site.edge
+        .region(OVEN)
+        .apply(
+            new LogEntry.InsertRows(
+                List.of(
+                    new LogEntry.Row(
+                        camera.device(),
+                        false,
+                        1,
+                        List.of(Writes.spec("photo", TSDataType.BLOB)),
+                        List.of(new Binary(photo))))));
+    site.edge.flush();
+    pipe.start();
+    for (int turn = 0; turn < 4; turn++) {
+      site.loop.run(9 * SECOND);
+      pipe.stop();
+      pipe.link.reset();
+      plant.noise(OVEN, 6_000);
+      site.edge.flush();
+      site.loop.run(turn == 1 && pipe.usedUp() ? DAY : SECOND);
+      pipe.start();
+    }
+    assertThat(site.cloud.read(camera, TimeRange.ALL)).containsEntry(1L, new Binary(photo));
+    pipe.alterSink("byte_budget=");
+    site.deliver(10 * MINUTE);
   }
 
   /** Starts the pipe, and returns what makes 480 kB due. */
