@@ -15,7 +15,14 @@ import java.util.Set;
 final class Arguments {
   /** These options have no value. */
   private static final Set<String> FLAGS =
-      Set.of("--init", "--take-over", "--closed", "--accept-damage", "--quick");
+      Set.of(
+          "--init",
+          "--take-over",
+          "--accept-loss",
+          "--unpin",
+          "--closed",
+          "--accept-damage",
+          "--quick");
 
   private final Map<String, String> values = new HashMap<>();
 

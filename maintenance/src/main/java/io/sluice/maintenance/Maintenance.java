@@ -53,7 +53,15 @@ public record Maintenance(
         case "backup" ->
             backup(
                 new Arguments(
-                    words, "--home", "--conf", "--to", "--keep", "--init", "--take-over"));
+                    words,
+                    "--home",
+                    "--conf",
+                    "--to",
+                    "--keep",
+                    "--init",
+                    "--take-over",
+                    "--accept-loss",
+                    "--unpin"));
         case "backup-job" ->
             backupJob(new Arguments(words, "--home", "--conf", "--part", "--history", "--attempt"));
         case "check-backup" -> check(new Arguments(words, "--from", "--key-file", "--quick"));
@@ -86,9 +94,11 @@ public record Maintenance(
   }
 
   private void backup(Arguments arguments) throws UsageException, IOException {
-    if (Stream.of("--to", "--init", "--take-over").filter(arguments::has).count() > 1
+    if (Stream.of("--to", "--init", "--take-over", "--unpin").filter(arguments::has).count() > 1
+        || (arguments.has("--accept-loss") && !arguments.has("--take-over"))
         || (arguments.has("--keep") && !arguments.has("--to"))) {
-      throw new UsageException("give only one of --init, --take-over and --to DIR [--keep N]");
+      throw new UsageException(
+          "give only one of --init, --take-over [--accept-loss], --unpin and --to DIR [--keep N]");
     }
     if (arguments.has("--to")) {
       if (ObjectStore.isBucket(arguments.location("--to"))) {
@@ -104,7 +114,9 @@ public record Maintenance(
     if (arguments.has("--init")) {
       target.init();
     } else if (arguments.has("--take-over")) {
-      target.takeOver(node(arguments));
+      target.takeOver(node(arguments), arguments.has("--accept-loss"));
+    } else if (arguments.has("--unpin")) {
+      target.unpin(node(arguments));
     } else if (target.settings().get(BackupParameters.TARGET).isEmpty()) {
       throw new UsageException("--to DIR is required unless backup_target is set");
     } else {

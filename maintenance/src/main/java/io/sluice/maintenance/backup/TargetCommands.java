@@ -16,6 +16,7 @@ import io.sluice.maintenance.home.NodeHome;
 import io.sluice.maintenance.objects.DirectoryStore;
 import io.sluice.maintenance.objects.ObjectStore;
 import io.sluice.maintenance.repository.BackupKey;
+import io.sluice.maintenance.repository.Descent;
 import io.sluice.maintenance.repository.Ownership;
 import io.sluice.maintenance.repository.RegularCheck;
 import io.sluice.maintenance.repository.Repository;
@@ -84,21 +85,51 @@ public record TargetCommands(Settings settings, Path conf, PrintStream out) {
   }
 
   /** {@code backup --take-over}. */
-  public void takeOver(NodeHome home) throws IOException {
-    BackupCatalog.Owner owner =
-        ownerOf(
-            home,
-            metadata(home)
-                .orElseThrow(
-                    () -> new IOException("Run backup --take-over in the home of a ConfigNode.")));
+  public void takeOver(NodeHome home, boolean acceptsLoss) throws IOException {
+    ClusterImage image = requireMetadata(home);
+    // Version 0.5.0 has not recorded the descent.
+    long descentMs = descent().read().orElse(image.backups().unprotectedSinceMs());
     try (ObjectStore store = openStore()) {
-      Ownership.takeOver(new Repository(store, BackupKey.read(keyFile())), owner);
+      List<Integer> pinned =
+          Ownership.takeOver(
+              new Repository(store, BackupKey.read(keyFile())),
+              ownerOf(home, image),
+              descentMs,
+              acceptsLoss);
+      if (!pinned.isEmpty()) {
+        out.println(
+            "The backups "
+                + pinned
+                + " have writes that this copy lacks. They are kept until you run sluice backup --unpin.");
+      }
       out.println(
           "This cluster now owns "
               + store
               + ". No other copy of it can add or remove backups there.");
       out.println("Run START BACKUP, so that the latest backup is one of this copy.");
     }
+  }
+
+  /** {@code backup --unpin}. */
+  public void unpin(NodeHome home) throws IOException {
+    BackupCatalog.Owner owner = ownerOf(home, requireMetadata(home));
+    try (ObjectStore store = openStore()) {
+      List<Integer> released =
+          Ownership.unpin(new Repository(store, BackupKey.read(keyFile())), owner);
+      out.println(
+          released.isEmpty()
+              ? "No backup is pinned."
+              : "The backups " + released + " now expire according to backup_keep.");
+    }
+  }
+
+  private ClusterImage requireMetadata(NodeHome home) throws IOException {
+    return metadata(home)
+        .orElseThrow(() -> new IOException("Run this command in the home of a ConfigNode."));
+  }
+
+  private Descent descent() {
+    return new Descent(settings.folder(Parameters.CN_SYSTEM_DIR));
   }
 
   /** {@code backup} without a directory, for a cluster that has only this home. */
@@ -144,7 +175,8 @@ public record TargetCommands(Settings settings, Path conf, PrintStream out) {
             new RegularCheck(
                 settings.get(BackupParameters.INTERVAL),
                 settings.get(BackupParameters.CHECK_INTERVAL)),
-            local.resolve("backup-cache"));
+            local.resolve("backup-cache"),
+            home.configNode().isPresent() ? Optional.of(descent()) : Optional.empty());
     try (ObjectStore store = openStore();
         FileChannel lock = PrivateFiles.create(local.resolve("backup.lock"))) {
       if (lock.tryLock() == null) {

@@ -24,7 +24,14 @@ final class CatalogText {
         .ifPresent(owner -> lines.add("owner " + owner.cluster() + " " + owner.history()));
     catalog
         .backups()
-        .forEach(backup -> lines.add("backup " + backup.index() + " " + backup.startedAtMs()));
+        .forEach(
+            backup ->
+                lines.add(
+                    "backup "
+                        + backup.index()
+                        + " "
+                        + backup.startedAtMs()
+                        + (backup.pinned() ? " pinned" : "")));
     catalog
         .pending()
         .ifPresent(pending -> lines.add("pending " + pending.index() + " " + pending.attempt()));
@@ -50,7 +57,10 @@ final class CatalogText {
         Long.parseLong(run[1]),
         Long.parseLong(run[2]),
         select(lines, "backup")
-            .map(fields -> new BackupCatalog.Entry(name(fields), Long.parseLong(fields[2])))
+            .map(
+                fields ->
+                    new BackupCatalog.Entry(
+                        name(fields), Long.parseLong(fields[2]), fields.length > 3))
             .toList(),
         select(lines, "pending")
             .findFirst()

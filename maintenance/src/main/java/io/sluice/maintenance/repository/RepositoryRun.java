@@ -45,13 +45,15 @@ public final class RepositoryRun implements BackupTarget, AutoCloseable {
    *
    * @param attempt is the same for all copies that form one backup
    * @param cache a local directory whose content may be lost
+   * @param descent empty in a home without a ConfigNode
    */
   public record Terms(
       BackupCatalog.Owner owner,
       long attempt,
       BackupRetention retention,
       RegularCheck check,
-      Path cache) {}
+      Path cache,
+      Optional<Descent> descent) {}
 
   /** Claims the repository. Any run that is still under way can then no longer commit. */
   public RepositoryRun(Repository repository, Terms terms, long nowMs) throws IOException {
@@ -60,7 +62,11 @@ public final class RepositoryRun implements BackupTarget, AutoCloseable {
     stored = new StoredCatalog(repository);
     references = new References(repository, terms.cache());
     BackupCatalog found = stored.require();
-    Ownership.require(repository, found, terms.owner());
+    Ownership.require(
+        repository,
+        found,
+        terms.owner(),
+        terms.descent().isPresent() ? terms.descent().get().read() : Optional.empty());
     commit(found.claimedBy(terms.owner()).retaining(terms.retention()));
     inventory = repository.list();
     if (!catalog.backups().equals(found.backups())) {
@@ -127,8 +133,8 @@ public final class RepositoryRun implements BackupTarget, AutoCloseable {
   @Override
   public void savePending(BackupIndex index) throws IOException {
     note(chunks.uploaded());
-    ObjectName name = repository.writeIndex(index, 0, catalog.run());
-    note(List.of(name));
+    ObjectName name = writeIndex(index, 0);
+
     commit(catalog.with(new BackupCatalog.Pending(name, terms.attempt())));
   }
 
@@ -144,8 +150,8 @@ public final class RepositoryRun implements BackupTarget, AutoCloseable {
     }
     number = catalog.nextNumber();
     sizeBytes = index.sizeBytes();
-    ObjectName name = repository.writeIndex(index, number, catalog.run());
-    note(List.of(name));
+    ObjectName name = writeIndex(index, number);
+
     commit(
         catalog
             .completed(new BackupCatalog.Entry(name, index.startedAtMs()))
@@ -158,6 +164,15 @@ public final class RepositoryRun implements BackupTarget, AutoCloseable {
       damage.add("unused objects were not deleted: " + FileTrouble.textOf(e));
     }
     return number;
+  }
+
+  private ObjectName writeIndex(BackupIndex index, int backup) throws IOException {
+    ObjectName name = repository.writeIndex(index, backup, catalog.run());
+    note(List.of(name));
+    if (terms.descent().isPresent()) {
+      terms.descent().get().advanceTo(index.startedAtMs());
+    }
+    return name;
   }
 
   private void note(Collection<ObjectName> uploaded) {

@@ -14,6 +14,7 @@ import io.sluice.common.node.UnfinishedCommand;
 import io.sluice.maintenance.home.NodeHome;
 import io.sluice.maintenance.home.StoppedNode;
 import io.sluice.maintenance.repository.BackupKey;
+import io.sluice.maintenance.repository.Descent;
 import io.sluice.maintenance.store.BackupIndex;
 import io.sluice.maintenance.store.BackupSource;
 import io.sluice.maintenance.store.ChunkSource;
@@ -139,7 +140,7 @@ public final class Restore {
               ? "The retention has removed backup %d during the restore. Choose one that is kept for longer with --backup N."
                   .formatted(number)
               : e.getMessage()
-                  + " Find an intact backup with check-backup, and restore it with --backup N. Or restore the rest of this one with --accept-damage.",
+                  + " Restore the rest of this backup with --accept-damage. Or find an intact one with check-backup, and restore it with --backup N, which loses the writes since that backup.",
           e);
     }
     if (request.closed()) {
@@ -149,7 +150,7 @@ public final class Restore {
     if (request.key().isPresent()) {
       if (number < Collections.max(source.numbers())) {
         out.println(
-            "WARNING: There are later backups. The edges cannot send again what these contain if it has expired there. Copy the target before you take it over, because the retention will remove them.");
+            "WARNING: There are later backups. The edges cannot send again what these contain if it has expired there. backup --take-over therefore needs --accept-loss.");
       }
       resumeBackups(request, out);
     }
@@ -231,6 +232,7 @@ public final class Restore {
       write(configuration, bytes -> {});
       if (node.hasConfigNode()) {
         Path directory = roots.get(Parameters.CN_SYSTEM_DIR.key());
+        new Descent(directory).write(index.startedAtMs());
         new LaterAccess(cluster.metadata(), index, out)
             .keep(
                 directory,

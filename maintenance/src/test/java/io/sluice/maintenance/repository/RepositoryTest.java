@@ -22,12 +22,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each backup has one file, and each letter of its content is a chunk. */
 class RepositoryTest {
@@ -39,6 +42,7 @@ class RepositoryTest {
   private final MemoryStore store = new MemoryStore();
   private BackupCatalog.Owner owner = new BackupCatalog.Owner(CLUSTER, CLUSTER);
   private String keep = "2";
+  private long nowMs;
   private Path keyFile;
   private Repository repository;
 
@@ -181,7 +185,7 @@ class RepositoryTest {
     assertThat(contents()).containsExactly("a", "b");
     store.objects.get(store.names("indexes/").get(0))[0] ^= 1;
     assertThatThrownBy(() -> backUp("c")).hasMessageContaining("--take-over");
-    Ownership.takeOver(repository, owner);
+    Ownership.takeOver(repository, owner, Long.MAX_VALUE, false);
     assertThat(backUp("c").number()).isEqualTo(3);
     assertThat(contents()).containsExactly("b", "c");
   }
@@ -192,12 +196,14 @@ class RepositoryTest {
     BackupCatalog.Owner original = owner;
     owner = new BackupCatalog.Owner(CLUSTER, new UUID(3, 4));
     assertRefused("--take-over");
-    Ownership.takeOver(repository, owner);
+    Ownership.takeOver(repository, owner, Long.MAX_VALUE, false);
     backUp("b");
     owner = original;
     assertRefused("another copy");
     assertThatThrownBy(
-            () -> Ownership.takeOver(repository, new BackupCatalog.Owner(new UUID(5, 6), CLUSTER)))
+            () ->
+                Ownership.takeOver(
+                    repository, new BackupCatalog.Owner(new UUID(5, 6), CLUSTER), 0, false))
         .hasMessageContaining("another cluster");
   }
 
@@ -207,7 +213,7 @@ class RepositoryTest {
     repository = new Repository(store, BackupKey.generate());
     assertRefused("The key is wrong");
     assertThatThrownBy(this::contents).hasMessageContaining("The key is wrong");
-    assertThatThrownBy(() -> Ownership.takeOver(repository, owner))
+    assertThatThrownBy(() -> Ownership.takeOver(repository, owner, Long.MAX_VALUE, false))
         .hasMessageContaining("The key is wrong");
     assertThatThrownBy(() -> RepositorySetup.run(store, folder.resolve("new")))
         .hasMessageContaining("Copy the key");
@@ -232,6 +238,43 @@ class RepositoryTest {
     assertThat(store.objects).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anOlderCopyNeverDisplacesTheBackupsThatItLacks(boolean diskImage) throws IOException {
+    nowMs = 1_000;
+    backUp("a");
+    nowMs = 2_000;
+    backUp("ab");
+    nowMs = 3_000;
+    new Descent(folder).write(1_000);
+    owner = diskImage ? owner : new BackupCatalog.Owner(CLUSTER, new UUID(3, 4));
+
+    assertRefused("older than backup 2");
+    assertThatThrownBy(() -> Ownership.takeOver(repository, owner, 1_000, false))
+        .hasMessageContaining("from 1970-01-01T00:00:01Z to 1970-01-01T00:00:02Z");
+    assertThat(Ownership.takeOver(repository, owner, 1_000, true)).containsExactly(2);
+    assertThatThrownBy(() -> Ownership.unpin(repository, owner))
+        .hasMessageContaining("START BACKUP");
+    for (String content : List.of("ac", "ad", "ae")) {
+      backUp(content);
+    }
+    assertThat(contents()).containsExactly("ab", "ad", "ae");
+
+    assertThat(Ownership.unpin(repository, owner)).containsExactly(2);
+    backUp("af");
+    assertThat(contents()).containsExactly("ae", "af");
+  }
+
+  @Test
+  void aClockThatGoesBackMakesNoCopyOlder() throws IOException {
+    nowMs = 9_000;
+    backUp("a");
+    nowMs = 2_000;
+    backUp("b");
+    backUp("c");
+    assertThat(Ownership.takeOver(repository, owner, 2_000, false)).isEmpty();
+  }
+
   private void assertRefused(String reason) {
     Map<String, byte[]> before = Map.copyOf(store.objects);
     assertThatThrownBy(() -> backUp("z")).hasMessageContaining(reason);
@@ -246,18 +289,20 @@ class RepositoryTest {
             attempt,
             BackupRetention.parse(keep),
             new RegularCheck(Duration.ofHours(1), Duration.ofDays(30)),
-            folder.resolve("cache")),
+            folder.resolve("cache"),
+            Optional.of(new Descent(folder))),
         0);
   }
 
-  private static BackupIndex copy(RepositoryRun run, String letters) throws IOException {
+  private BackupIndex copy(RepositoryRun run, String letters) throws IOException {
     byte[] content =
         letters.replaceAll("[a-z]", "$0".repeat(CHUNK_BYTES)).getBytes(StandardCharsets.US_ASCII);
     StoredFile file =
         run.chunks().add(new ByteArrayInputStream(content), Long.MAX_VALUE, CHUNK_BYTES);
     return new BackupIndex(
         CLUSTER,
-        List.of(new NodeBackup(0, 1, 0, Map.of(), Map.of(), new TreeMap<>(Map.of(FILE, file)))));
+        List.of(
+            new NodeBackup(0, 1, nowMs, Map.of(), Map.of(), new TreeMap<>(Map.of(FILE, file)))));
   }
 
   private BackupReport backUp(String letters) throws IOException {

@@ -38,8 +38,16 @@ public record BackupCatalog(
   /** The cluster that may write. Each restore of a cluster has another history. */
   public record Owner(UUID cluster, UUID history) {}
 
-  /** A complete backup. */
-  public record Entry(ObjectName index, long startedAtMs) {
+  /**
+   * A complete backup.
+   *
+   * @param pinned whether retention spares it, because it has writes that the owner lacks
+   */
+  public record Entry(ObjectName index, long startedAtMs, boolean pinned) {
+    public Entry(ObjectName index, long startedAtMs) {
+      this(index, startedAtMs, false);
+    }
+
     public int number() {
       return (int) index.id();
     }
@@ -80,13 +88,47 @@ public record BackupCatalog(
    */
   public BackupCatalog retaining(BackupRetention retention) {
     NavigableMap<Integer, Long> timesMs = new TreeMap<>();
-    backups.forEach(backup -> timesMs.put(backup.number(), backup.startedAtMs()));
+    backups.stream()
+        .filter(backup -> !backup.pinned)
+        .forEach(backup -> timesMs.put(backup.number(), backup.startedAtMs()));
     Set<Integer> kept = retention.kept(timesMs);
     return new BackupCatalog(
         owner,
         run,
-        kept.size() < backups.size() ? Math.max(sweptTo, run - 1) : sweptTo,
-        backups.stream().filter(backup -> kept.contains(backup.number())).toList(),
+        kept.size() < timesMs.size() ? Math.max(sweptTo, run - 1) : sweptTo,
+        backups.stream().filter(backup -> backup.pinned || kept.contains(backup.number())).toList(),
+        pending,
+        check);
+  }
+
+  /**
+   * Returns the backups with writes that a copy lacks, if it descends from the backup of this time.
+   * Retention must not remove them.
+   */
+  public List<Entry> unpinnedAfter(long startedAtMs) {
+    // The numbers give the order, because a clock can go back.
+    int base =
+        backups.stream()
+            .filter(backup -> backup.startedAtMs <= startedAtMs)
+            .mapToInt(Entry::number)
+            .max()
+            .orElse(0);
+    return backups.stream().filter(backup -> backup.number() > base && !backup.pinned).toList();
+  }
+
+  /** Pins or releases some backups. */
+  public BackupCatalog with(List<Entry> changed, boolean pinned) {
+    return new BackupCatalog(
+        owner,
+        run,
+        sweptTo,
+        backups.stream()
+            .map(
+                backup ->
+                    changed.contains(backup)
+                        ? new Entry(backup.index, backup.startedAtMs, pinned)
+                        : backup)
+            .toList(),
         pending,
         check);
   }
