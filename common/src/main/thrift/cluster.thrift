@@ -1522,6 +1522,8 @@ struct RegionMendReq {
   /** In the staging folder; absent: the source has none. */
   6: optional string stagedName
   7: required i64 sentFromMs
+  /** Since 0.6.0, in which clusterId and sourceRegion are empty for REPAIR REGIONS. */
+  8: optional bool force
 }
 struct RegionMendResp {
   1: required Status status

@@ -53,7 +53,8 @@ public enum Feature {
   MANAGED_KINDS(5, "MQTT rules, TTLs, continuous queries and inspections for senders"),
   PROBLEMS(5, "SHOW PROBLEMS, webhooks and silences"),
   SCHEDULED_BACKUPS(5, "scheduled backups"),
-  RESULT_STATES(5, "RECOMPUTE CONTINUOUS QUERY");
+  RESULT_STATES(5, "RECOMPUTE CONTINUOUS QUERY"),
+  REMOVAL_RECORDS(6, "the record of freed and lost points, and REPAIR REGIONS");
 
   private final int level;
   private final String description;

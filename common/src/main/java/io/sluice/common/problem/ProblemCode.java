@@ -78,13 +78,13 @@ public enum ProblemCode {
       Severity.CRITICAL,
       InCause.LABELLED,
       10,
-      "Remove the conflicting database at the receiver, or use a pipe with another prefix."),
+      "Use a pipe with another prefix. Or export the conflicting database at the receiver and delete it, which deletes its points."),
   CONFLICT(
       Origin.PIPE,
       Severity.CRITICAL,
       InCause.LABELLED,
       10,
-      "Run SHOW PIPE ... QUARANTINE at the sender, resolve the conflict at either end, and run RETRY PIPE ... QUARANTINE."),
+      "Run SHOW PIPE ... QUARANTINE at the sender, widen the series or remove the alias at the receiver, and run RETRY PIPE ... QUARANTINE. Deleting the series loses the points that the sender no longer has."),
   SOURCE(
       Origin.PIPE,
       Severity.CRITICAL,
@@ -183,13 +183,19 @@ public enum ProblemCode {
       Severity.CRITICAL,
       InCause.NONE,
       0,
-      "The points cannot be recovered. Add disk space or bandwidth, or change sync_backlog_policy."),
+      "SHOW PIPE ... QUARANTINE at the sender lists the times. Unless the text names a way, only a backup can have these points. If space was short, add disk space or bandwidth, or change sync_backlog_policy."),
+  TTL_REVERTED(
+      Origin.NODE,
+      Severity.CRITICAL,
+      InCause.NONE,
+      0,
+      "Check SHOW ALL TTL, and repeat the later SET TTL or UNSET TTL. To accept a TTL and delete its expired points, unset it and set it again a minute later."),
   CORRUPT_FILE(
       Origin.NODE,
       Severity.CRITICAL,
       InCause.NONE,
       30,
-      "Run SCRUB REGIONS to list the files. Repair them from a replica, a sender or a backup."),
+      "Run SCRUB REGIONS to list the files. Repair them from a sender or a backup. REPAIR REGIONS says what would be lost otherwise."),
   UNKNOWN_REGIONS(
       Origin.NODE,
       Severity.WARNING,

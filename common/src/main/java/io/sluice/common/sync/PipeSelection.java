@@ -59,4 +59,9 @@ public record PipeSelection(List<PathPattern> patterns, TimeRange times) {
   private boolean includes(PathPattern other) {
     return patterns.stream().anyMatch(pattern -> pattern.includes(other));
   }
+
+  /** Like {@link #includesSeriesOf}, but also compares the times. */
+  public boolean includesPointsOf(PipeSelection other, String database) {
+    return includesSeriesOf(other, database) && times.contains(other.times);
+  }
 }

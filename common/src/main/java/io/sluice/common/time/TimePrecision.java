@@ -132,4 +132,9 @@ public enum TimePrecision {
   private long nanosPerTick() {
     return NANOS_PER_SECOND / perSecond;
   }
+
+  /** Describes a time range in UTC, for a message that has no session. */
+  public String describe(TimeRange times) {
+    return times.describe(time -> instant(time).toString());
+  }
 }

@@ -1,5 +1,7 @@
 package io.sluice.common.time;
 
+import java.util.function.LongFunction;
+
 /**
  * Time stamps from {@code first} to {@code last}, both inclusive (Long.MAX_VALUE is a legal time
  * stamp).
@@ -41,5 +43,15 @@ public record TimeRange(long first, long last) {
   /** The smallest range that holds both. */
   public TimeRange span(TimeRange other) {
     return new TimeRange(Math.min(first, other.first), Math.max(last, other.last));
+  }
+
+  /** Describes this range for a message, as in "from A to B". It must not be empty. */
+  public String describe(LongFunction<String> format) {
+    if (first == Long.MIN_VALUE) {
+      return last == Long.MAX_VALUE ? "of all times" : "before " + format.apply(last + 1);
+    }
+    return last == Long.MAX_VALUE
+        ? "after " + format.apply(first - 1)
+        : "from " + format.apply(first) + " to " + format.apply(last);
   }
 }

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -130,5 +132,12 @@ public record TimeSet(List<TimeRange> ranges) {
       }
     }
     return low;
+  }
+
+  /** Describes these times for a message, as a few ranges that contain them. */
+  public String describe(LongFunction<String> format) {
+    return coarsened(3).ranges().stream()
+        .map(range -> range.describe(format))
+        .collect(Collectors.joining(" and "));
   }
 }

@@ -63,6 +63,7 @@ import io.sluice.datanode.verify.PipeVerifier;
 import io.sluice.sql.statement.Secret;
 import io.sluice.sql.statement.UserStatement;
 import io.sluice.storage.read.QueryMemory;
+import io.sluice.storage.region.compact.FileExpiry;
 import io.sluice.storage.tsfile.cut.ChunkCutter;
 import io.sluice.storage.tsfile.write.SealOptions;
 import io.sluice.storage.tsfile.write.TsFileSealer;
@@ -270,14 +271,16 @@ public final class DataNode implements AutoCloseable {
   private void startMaintenance(PipeService pipes, UnknownRegions unknown) {
     RegionHost host = regions.host;
     host.mergeAsAllowedBy(unknown.protect(pipes.floors()));
-    SureExpiry expiry =
-        new SureExpiry(
-            regions.expiry,
-            cluster.catalog::confirmedMsAgo,
-            ttl ->
-                ManagedSettings.optIn(ttl.sink(), pipes.settledPipes())
-                    .filter(ttl::isAllowedBy)
-                    .isPresent());
+    regions.revertedTtls.update();
+    FileExpiry expiry =
+        regions.revertedTtls.guard(
+            new SureExpiry(
+                regions.expiry,
+                cluster.catalog::confirmedMsAgo,
+                ttl ->
+                    ManagedSettings.optIn(ttl.sink(), pipes.settledPipes())
+                        .filter(ttl::isAllowedBy)
+                        .isPresent()));
     host.expireBy(expiry);
     pipes.holds().giveUpWhile(() -> regions.disk.isShort() || !host.fullDisks().isEmpty(), expiry);
     pipes.backlog().dropExpiredFirst(new ExpiredFiles(host, expiry));
@@ -305,7 +308,12 @@ public final class DataNode implements AutoCloseable {
                 NodeConfiguration.of(node.reconfiguration),
                 nodeId,
                 node.options.membership(cluster.processId).internal()),
-            new PipeVerifier(pipes.receivers(), pipes.rowsFiles(), regions.expiry, node.clock),
+            new PipeVerifier(
+                pipes.receivers(),
+                pipes.rowsFiles(),
+                regions.expiry,
+                regions.all::features,
+                node.clock),
             pipes.sinkProbe(),
             pipes.history(),
             new ScrubbedCluster(nodeId, catalog, regions.host, regions.routes, node.clock)::scrub,

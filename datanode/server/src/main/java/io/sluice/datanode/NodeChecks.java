@@ -22,14 +22,11 @@ import io.sluice.datanode.pipe.PipeService;
 import io.sluice.datanode.problem.Forecasts;
 import io.sluice.datanode.problem.LossWatch;
 import io.sluice.datanode.session.WriteProblems;
-import io.sluice.storage.region.UnsentDrop;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.UUID;
 import java.util.function.Supplier;
 
 /** Looks regularly for the problems of a DataNode that no other component reports. */
@@ -64,7 +61,9 @@ final class NodeChecks {
     this.pipes = pipes;
     this.problems = problems;
     this.losses =
-        new LossWatch(node.settings.folder(Parameters.DN_SYSTEM_DIR).resolve("reported-losses"));
+        new LossWatch(
+            node.settings.folder(Parameters.DN_SYSTEM_DIR).resolve("reported-losses"),
+            node.settings.precision());
     this.rootPassword = new DefaultRootPassword(catalog);
     this.lastBackup = new LastBackup(node.settings);
     this.startedAtMs = node.clock.nowMs();
@@ -116,6 +115,15 @@ final class NodeChecks {
     checks.put(ProblemCode.WRITES_REJECTED, writes::rejections);
     checks.put(ProblemCode.TIMESTAMPS, writes::implausibleTimes);
     checks.put(ProblemCode.DATA_LOST, this::lostData);
+    checks.put(
+        ProblemCode.TTL_REVERTED,
+        () ->
+            Optional.of(regions.revertedTtls.update())
+                .filter(names -> !names.isEmpty())
+                .map(
+                    names ->
+                        "older metadata has brought back earlier TTLs, which hide points but do not delete them yet, in "
+                            + String.join(", ", names)));
     checks.put(
         ProblemCode.CORRUPT_FILE,
         () ->
@@ -192,9 +200,17 @@ final class NodeChecks {
   }
 
   private Optional<String> lostData() {
-    Map<UUID, List<UnsentDrop>> drops = new HashMap<>();
-    regions.host.all().forEach(region -> drops.put(region.id(), region.image().unsentDrops()));
-    return losses.check(drops, pipes.sender().answeredHeartbeats(), WallClock.SYSTEM.nowMs());
+    List<LossWatch.Recorded> recorded =
+        regions.host.all().stream()
+            .map(
+                region ->
+                    new LossWatch.Recorded(
+                        region.id(),
+                        region.database(),
+                        region.image().unsentDrops(),
+                        region.image().removals().losses()))
+            .toList();
+    return losses.check(recorded, pipes.sender().answeredHeartbeats(), WallClock.SYSTEM.nowMs());
   }
 
   private Optional<String> fullSchemaMemory() {

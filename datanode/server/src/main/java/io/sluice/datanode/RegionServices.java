@@ -6,6 +6,7 @@ import io.sluice.common.thread.RateLimiter;
 import io.sluice.common.time.NanoClock;
 import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.catalog.Expiry;
+import io.sluice.datanode.catalog.RevertedTtls;
 import io.sluice.datanode.internal.client.ThriftPeers;
 import io.sluice.datanode.membership.ClockWatch;
 import io.sluice.datanode.membership.ClusterMembership;
@@ -43,6 +44,7 @@ final class RegionServices {
   final RegionRoutes routes;
   final ClockWatch clockWatch;
   final Expiry expiry;
+  final RevertedTtls revertedTtls;
 
   /** All regions of the cluster. */
   final CatalogRegions all;
@@ -92,7 +94,11 @@ final class RegionServices {
 
     RegionReader reader = new MergingRegionReader(files, ReadOptions.DEFAULT);
     CorruptFileReplacement replacement =
-        new CorruptFileReplacement(reader, new ChunkCutter(SealOptions.DEFAULT), tools.merger());
+        new CorruptFileReplacement(
+            reader,
+            new ChunkCutter(SealOptions.DEFAULT),
+            tools.merger(),
+            node.settings.precision());
     disk = node.options.diskSpace(node.clock);
     disk.keepRoomFor(new UnsealedRows(host));
     host.handOverWhile(disk::full);
@@ -112,6 +118,9 @@ final class RegionServices {
 
     clockWatch = resources.add(node.options.clockWatch(node.clock)).lookingBy(node.checks);
     expiry = new Expiry(catalog::index, clockWatch.time());
+    revertedTtls =
+        new RevertedTtls(node.settings.folder(Parameters.DN_SYSTEM_DIR), catalog::catalog);
+    resources.add(revertedTtls::update);
     all =
         new CatalogRegions(
             catalog,

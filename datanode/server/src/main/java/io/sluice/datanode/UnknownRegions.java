@@ -3,6 +3,7 @@ package io.sluice.datanode;
 import io.sluice.common.thread.Lane;
 import io.sluice.datanode.catalog.CatalogIndex;
 import io.sluice.storage.region.compact.Excess;
+import io.sluice.storage.region.compact.FreedRanges;
 import io.sluice.storage.region.compact.PipeFloor;
 import io.sluice.storage.region.compact.PipeFloors;
 import io.sluice.storage.region.replica.LocalRegion;
@@ -80,6 +81,11 @@ final class UnknownRegions implements AutoCloseable {
       @Override
       public Optional<List<PipeFloor>> of(UUID region) {
         return catalog.get().knows(region) ? floors.of(region) : Optional.empty();
+      }
+
+      @Override
+      public List<FreedRanges.Pipe> pipesOf(UUID region) {
+        return floors.pipesOf(region);
       }
 
       @Override

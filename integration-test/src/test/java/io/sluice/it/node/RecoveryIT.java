@@ -17,6 +17,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -34,10 +35,11 @@ class RecoveryIT {
     Path metadata = configNode.home().resolve("data");
     Path backup = CLUSTERS.folder().resolve("backup");
     try (Sql sql = Sql.at(dataNode)) {
-      sql.run("INSERT INTO root.early.d(time,s) VALUES (1,1)");
+      sql.run("INSERT INTO root.early.d(time,s) VALUES (1,1)", "SET TTL TO root.early 1d");
       configNode.pause();
       copy(metadata, backup);
       configNode.resume();
+      sql.run("UNSET TTL TO root.early", "FLUSH");
       sql.run("INSERT INTO root.late.d(time,s) VALUES (1,1)");
     }
 
@@ -51,11 +53,17 @@ class RecoveryIT {
     configNode.stop();
     resetPassword(configNode, "new secret");
     Files.delete(dataNode.home().resolve("data/datanode/system/metadata-versions"));
+    dataNode.set("dn_clock_steady_time_in_ms", "0");
     configNode.start();
     dataNode.start();
 
     try (Sql sql = Sql.as("root", "new secret", dataNode)) {
       assertThat(sql.table("SELECT s FROM root.*.d").columns()).contains("root.early.d.s");
+      Patience.await().until(() -> sql.table("SHOW PROBLEMS").toString().contains("TTL_REVERTED"));
+      Patience.await().during(Duration.ofSeconds(5)).until(() -> !dataNode.tsFiles().isEmpty());
+      sql.run("UNSET TTL TO root.early");
+      assertThat(sql.points("SELECT s FROM root.early.d")).hasSize(1);
+      Patience.await().until(() -> !sql.table("SHOW PROBLEMS").toString().contains("TTL_REVERTED"));
     }
     int metricsPort = dataNode.port("dn_metric_prometheus_reporter_port");
     Patience.await().until(() -> Meters.at(metricsPort).sum("sluice_unknown_regions") == 1);

@@ -57,13 +57,12 @@ class Version050DataIT {
       plc.set("Press Force[kN]=3.5 Debug=1");
       try (Sql sender = Sql.at(edge);
           Sql receiver = atCloud()) {
+        sender.run("LOAD CONFIGURATION");
         eventually(
-            () -> {
-              sender.run("LOAD CONFIGURATION");
-              assertThat(points(receiver).get("root.site17.line.plc.Press.Force"))
-                  .startsWith(FORCE)
-                  .endsWith("=3.5");
-            });
+            () ->
+                assertThat(points(receiver).get("root.site17.line.plc.Press.Force"))
+                    .startsWith(FORCE)
+                    .endsWith("=3.5"));
         assertThat(points(sender)).doesNotContainKey("root.line.plc.Press.Debug");
         // Only the collector's stored progress can date the gap to the seconds before the kill.
         assertThat(points(sender).get("root.line.plc.@online"))

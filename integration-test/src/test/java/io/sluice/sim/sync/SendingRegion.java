@@ -428,6 +428,7 @@ final class SendingRegion {
         now,
         Baseline.NONE,
         Long.MIN_VALUE,
+        List.of(),
         feature -> true);
   }
 

@@ -51,6 +51,8 @@ statement
   | LOAD STRING (COMMA STRING)*
       (attribute (COMMA? attribute)* | WITH LPAREN (attribute COMMA)* attribute? RPAREN)? # loadFiles
   | SCRUB (REGIONS | REGION INT (COMMA INT)*) scope? DETACHED?                            # scrub
+  | REPAIR (REGIONS | REGION INT (COMMA INT)*)
+      ({"FORCE".equalsIgnoreCase(getCurrentToken().getText())}? force=ID)? DETACHED?      # repairRegions
   | SET TIME_ZONE EQ zone                                                                 # setTimeZone
   | SET SQL_DIALECT EQ identifier                                                         # setSqlDialect
   | SHOW (CURRENT_USER | CURRENT_SQL_DIALECT | CURRENT_TIMESTAMP | CURRENT_DATABASE)      # showCurrent

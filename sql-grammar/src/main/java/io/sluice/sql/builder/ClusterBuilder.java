@@ -119,6 +119,12 @@ abstract class ClusterBuilder extends SqlGrammarBaseVisitor<Statement> {
         NodeNumbers.all(context.INT()), local(context.scope()), context.DETACHED() != null);
   }
 
+  @Override
+  public Statement visitRepairRegions(SqlGrammar.RepairRegionsContext context) {
+    return new TaskStatement.RepairRegions(
+        NodeNumbers.all(context.INT()), context.force != null, context.DETACHED() != null);
+  }
+
   private static boolean local(SqlGrammar.ScopeContext scope) {
     return scope != null && scope.LOCAL() != null;
   }

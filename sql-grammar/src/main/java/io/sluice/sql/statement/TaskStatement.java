@@ -48,9 +48,20 @@ public sealed interface TaskStatement extends Statement {
   record Scrub(List<Integer> regions, boolean local, boolean detached) implements Run {
     @Override
     public String text() {
-      String numbers = regions.toString().replaceAll("[\\[\\]]", "");
-      return (regions.isEmpty() ? "SCRUB REGIONS" : "SCRUB REGION " + numbers)
-          + (local ? " ON LOCAL" : "");
+      return "SCRUB " + named(regions) + (local ? " ON LOCAL" : "");
+    }
+  }
+
+  /**
+   * REPAIR REGIONS, REPAIR REGION region, ... [FORCE] [DETACHED]: replaces corrupt files by what is
+   * left of them.
+   *
+   * @param regions empty for all
+   */
+  record RepairRegions(List<Integer> regions, boolean force, boolean detached) implements Run {
+    @Override
+    public String text() {
+      return "REPAIR " + named(regions) + (force ? " FORCE" : "");
     }
   }
 
@@ -69,5 +80,11 @@ public sealed interface TaskStatement extends Statement {
 
   private static String between(TimeRange times) {
     return "time BETWEEN " + times.first() + " AND " + times.last();
+  }
+
+  private static String named(List<Integer> regions) {
+    return regions.isEmpty()
+        ? "REGIONS"
+        : "REGION " + regions.toString().replaceAll("[\\[\\]]", "");
   }
 }

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * How the series of one region have lost rows.
@@ -69,8 +70,13 @@ public record RemovalHistory(
         new LogPosition(image.index(), image.epochs().numberAt(image.index())),
         image.lastDeletion(),
         expired,
-        image.unsentDrops().stream()
-            .map(drop -> DeletionEffect.Kind.CLEANUP.over(drop.times()).at(drop.atMs()))
+        Stream.concat(
+                image.unsentDrops().stream()
+                    .map(drop -> DeletionEffect.Kind.CLEANUP.over(drop.times()).at(drop.atMs())),
+                image
+                    .removals()
+                    .ownLosses()
+                    .map(loss -> DeletionEffect.Kind.CLEANUP.over(loss.times()).at(loss.atMs())))
             .toList(),
         deletions);
   }

@@ -2,21 +2,34 @@ package io.sluice.storage.repair;
 
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.repair.Repaired;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.time.WallClock;
 import io.sluice.storage.point.ExactConversion;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.read.MergingRegionReader;
+import io.sluice.storage.read.PartsView;
+import io.sluice.storage.read.ReadOptions;
 import io.sluice.storage.read.RegionReader;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.read.ScanRequest;
 import io.sluice.storage.read.ViewPart;
+import io.sluice.storage.region.ApplyResult;
+import io.sluice.storage.region.Loss;
 import io.sluice.storage.region.RegionView;
+import io.sluice.storage.region.Removals;
 import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.region.SourceProgress;
+import io.sluice.storage.region.entry.LogEntry;
+import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.tsfile.cut.TsFileCutter;
 import io.sluice.storage.tsfile.merge.SealedFileMerger;
 import io.sluice.storage.tsfile.merge.TsFileConverter;
 import io.sluice.storage.tsfile.read.FileKey;
+import io.sluice.storage.tsfile.read.ReadCacheOptions;
+import io.sluice.storage.tsfile.read.SealedFileReader;
 import io.sluice.storage.tsfile.write.SealedFileWriter.Facts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,72 +37,177 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.tsfile.read.common.block.TsBlock;
 
 /**
- * Makes the file that takes a corrupt one's place, of what a sender's regions brought. It stands
- * where the corrupt one stood in the order of writing, so that whatever was written or deleted
- * later wins as before. What stood before it, and might be hidden by it now, is looked up point by
- * point: which of both the corrupt file had hidden, nobody can say any more, and what this
- * cluster's clients did is nowhere else. Thread-safe: it has no state.
+ * Replaces a corrupt file by its readable points and by the rows that a sender has brought for its
+ * unreadable parts (ADR 24). No readable point is ever lost. If unreadable points remain missing,
+ * the file stays unless the operator accepts their loss, because a backup can still replace it.
+ *
+ * <p>The new file takes the corrupt one's place in the order of writing, so later writes and
+ * deletions win as before. Thread-safe.
  */
 public final class CorruptFileReplacement {
+  private static final ReadCacheOptions CACHES =
+      new ReadCacheOptions(4 << 20, 2 << 20, 4 << 20, 64, true);
+
   private final RegionReader reader;
+  private final TimePrecision precision;
   private final TsFileCutter cutter;
   private final SealedFileMerger merger;
 
-  public CorruptFileReplacement(RegionReader reader, TsFileCutter cutter, SealedFileMerger merger) {
+  public CorruptFileReplacement(
+      RegionReader reader, TsFileCutter cutter, SealedFileMerger merger, TimePrecision precision) {
+    this.precision = precision;
     this.reader = reader;
     this.cutter = cutter;
     this.merger = merger;
   }
 
   /**
-   * @param brought of every region of the sender that has fed this one; their staged files are
-   *     removed when it is done
-   * @throws StatusException when older points of this cluster's own cannot be read
-   * @throws IOException when it cannot be done; the corrupt file is where it was
+   * Replaces a file, and then removes the staged files of the brought rows.
+   *
+   * @param complete whether every region of the sender that has fed this one has brought its rows
+   * @param force whether to give up the unreadable points that nobody has brought
+   * @throws IOException if it cannot be done; the corrupt file is unchanged
    */
-  Repaired repair(LocalRegion region, SealedFile corrupt, Collection<BroughtRows> brought)
+  Repaired repair(
+      LocalRegion region,
+      SealedFile corrupt,
+      Collection<BroughtRows> brought,
+      boolean complete,
+      boolean force)
       throws IOException, StatusException {
     Path folder = region.stagingFolder();
     List<Path> temporary = new ArrayList<>();
     try {
-      List<FileKey> parts = new ArrayList<>();
-      Optional<SealedFile> made;
-      long points = 0;
-      try (RegionView view = region.view()) {
-        for (BroughtRows rows : brought) {
-          if (rows.stagedName() != null) {
-            Path part = fresh(folder, temporary);
-            Optional<Facts> facts = cut(view, corrupt, folder.resolve(rows.stagedName()), part);
-            if (facts.isPresent()) {
-              converted(view, keyOf(part, facts.get()), fresh(folder, temporary))
-                  .ifPresent(parts::add);
-            }
-          }
+      Draft draft = draft(region, corrupt, brought, complete, () -> fresh(folder, temporary));
+      String lost = "";
+      if (!draft.shortfall.times().empty()) {
+        if (!force) {
+          return Repaired.not(
+              "not repaired, because nothing replaces %s. Its other %,d points are readable. Restore the file from a backup, or accept the loss with REPAIR REGIONS FORCE at its cluster. The file is %s"
+                  .formatted(draft.shortfall.describe(precision), draft.readable, corrupt.path()));
         }
-        Path target = fresh(folder, temporary);
-        Optional<Facts> facts = parts.isEmpty() ? Optional.empty() : merged(view, parts, target);
-        points = facts.map(Facts::points).orElse(0L);
-        made = facts.map(one -> inPlaceOf(corrupt, target, one));
+        recordLoss(region, corrupt, draft.shortfall.times());
+        lost = "Lost: " + draft.shortfall.describe(precision) + ". ";
       }
-      Path kept = region.replaceCorrupt(corrupt, made);
+      Path kept = region.replaceCorrupt(corrupt, draft.file);
       for (BroughtRows rows : brought) {
         if (rows.stagedName() != null) {
           Files.deleteIfExists(folder.resolve(rows.stagedName()));
         }
       }
-      return new Repaired(Repaired.State.DONE, text(corrupt, brought, points, kept));
+      return new Repaired(
+          Repaired.State.DONE,
+          "%s%,d readable points and %,d points from the sender have replaced corrupt file %s. The corrupt file is kept as %s"
+              .formatted(
+                  lost, draft.readable, draft.points - draft.readable, corrupt.path(), kept));
     } finally {
       for (Path path : temporary) {
         Files.deleteIfExists(path);
       }
+    }
+  }
+
+  /**
+   * A replacement that is not part of the region yet. Of its points, {@code readable} come from the
+   * corrupt file.
+   */
+  private record Draft(
+      Optional<SealedFile> file, long points, long readable, Shortfall shortfall) {}
+
+  private Draft draft(
+      LocalRegion region,
+      SealedFile corrupt,
+      Collection<BroughtRows> brought,
+      boolean complete,
+      Supplier<Path> fresh)
+      throws IOException, StatusException {
+    // The node's own reader would keep the temporary files open.
+    try (RegionView view = region.view();
+        var files = new SealedFileReader(CACHES)) {
+      var scans = new MergingRegionReader(files, ReadOptions.DEFAULT);
+      FileDamage damage = FileDamage.of(corrupt, region.image(), files);
+      List<FileKey> parts = new ArrayList<>();
+      Path salvaged = fresh.get();
+      Optional<Facts> readable = damage.salvage(scans, view, salvaged);
+      readable.ifPresent(facts -> parts.add(keyOf(salvaged, facts)));
+      for (BroughtRows rows : brought) {
+        Path part = fresh.get();
+        Optional<Facts> facts =
+            rows.stagedName() == null
+                ? Optional.empty()
+                : cut(view, damage, region.stagingFolder().resolve(rows.stagedName()), part);
+        if (facts.isPresent()) {
+          converted(view, keyOf(part, facts.get()), fresh.get()).ifPresent(parts::add);
+        }
+      }
+      Path target = fresh.get();
+      Optional<Facts> facts = parts.isEmpty() ? Optional.empty() : merged(view, parts, target);
+      Optional<SealedFile> made = facts.map(one -> inPlaceOf(corrupt, target, one));
+      var repaired =
+          new PartsView(
+              Stream.concat(
+                      ViewPart.sparing(view, Set.copyOf(region.corrupt())).files().stream(),
+                      made.stream())
+                  .sorted(Comparator.comparingLong(SealedFile::end))
+                  .toList(),
+              view.memory(),
+              view::hidden);
+      return new Draft(
+          made,
+          facts.map(Facts::points).orElse(0L),
+          readable.map(Facts::points).orElse(0L),
+          Shortfall.of(
+              damage,
+              scans,
+              repaired,
+              complete ? forgotten(region.image(), corrupt, brought) : TimeRange.ALL));
+    }
+  }
+
+  /**
+   * Returns the times of which the sender may lack points. After a restore, it does not know what
+   * it has lost.
+   */
+  private static TimeRange forgotten(
+      RegionImage image, SealedFile corrupt, Collection<BroughtRows> brought) {
+    return brought.stream()
+        .map(
+            rows -> {
+              SourceProgress progress = image.sourceProgress().get(rows.source());
+              return progress != null
+                      && progress.rewoundAt() > corrupt.start()
+                      && progress.rewoundAt() > 0
+                  ? TimeRange.ALL
+                  : TimeRange.before(rows.sentFromMs());
+            })
+        .reduce(TimeRange.NONE, TimeRange::span);
+  }
+
+  private static void recordLoss(LocalRegion region, SealedFile corrupt, TimeRange times)
+      throws IOException {
+    var loss =
+        new Loss(
+            Loss.Cause.CORRUPT,
+            Loss.HERE,
+            corrupt.start(),
+            corrupt.end(),
+            times,
+            WallClock.SYSTEM.nowMs());
+    ApplyResult result = region.propose(new LogEntry.RecordRemovals(Removals.of(loss))).join();
+    if (!(result instanceof ApplyResult.Applied)) {
+      throw new IOException("cannot record the loss: " + result);
     }
   }
 
@@ -133,7 +251,7 @@ public final class CorruptFileReplacement {
         .get(0);
   }
 
-  private Optional<Facts> cut(RegionView view, SealedFile corrupt, Path brought, Path target)
+  private Optional<Facts> cut(RegionView view, FileDamage damage, Path brought, Path target)
       throws IOException, StatusException {
     if (!Files.exists(brought)) {
       throw new IOException("rows that were brought are gone: another node has led the region");
@@ -145,8 +263,8 @@ public final class CorruptFileReplacement {
           brought,
           target,
           device -> true,
-          corrupt.times().first(),
-          key -> leftOut(view, corrupt, key, series.get(key)));
+          damage.file().times().first(),
+          key -> leftOut(view, damage, key, series.get(key)));
     } catch (UncheckedIOException e) {
       if (e.getCause().getCause() instanceof StatusException unreadable) {
         throw unreadable;
@@ -157,20 +275,18 @@ public final class CorruptFileReplacement {
 
   /** Which of a series' rows do not come in. */
   private List<TimeRange> leftOut(
-      RegionView view, SealedFile corrupt, SeriesKey key, SeriesInfo brought) {
+      RegionView view, FileDamage damage, SeriesKey key, SeriesInfo brought) {
+    SealedFile corrupt = damage.file();
     Optional<SeriesInfo> known = view.series(key);
     boolean here =
         brought != null
             && known.isPresent()
             && ExactConversion.convertible(brought.spec().type(), known.get().spec().type());
-    if (!here) {
-      // It belongs to another region, was deleted here, or is another series by now.
+    if (!here || damage.holesOf(key).isEmpty()) {
+      // It is undamaged, belongs to another region, was deleted here, or is another series by now.
       return List.of(TimeRange.ALL);
     }
-    List<TimeRange> ranges = new ArrayList<>();
-    if (corrupt.times().last() < Long.MAX_VALUE) {
-      ranges.add(new TimeRange(corrupt.times().last() + 1, Long.MAX_VALUE));
-    }
+    List<TimeRange> ranges = new ArrayList<>(damage.intactTimes(key));
     for (RegionView.Hidden hidden : view.hidden(key)) {
       // A later one hides what comes by itself; what came after an earlier one was not deleted.
       boolean amid = hidden.atIndex() > corrupt.start() && hidden.atIndex() <= corrupt.end();
@@ -206,20 +322,5 @@ public final class CorruptFileReplacement {
         }
       }
     }
-  }
-
-  private static String text(
-      SealedFile corrupt, Collection<BroughtRows> brought, long points, Path kept) {
-    long sentFromMs =
-        brought.stream().mapToLong(BroughtRows::sentFromMs).max().orElse(Long.MIN_VALUE);
-    String lost =
-        sentFromMs > corrupt.times().first()
-            ? "; the sender has or sends nothing before timestamp "
-                + sentFromMs
-                + ", and the file went back to "
-                + corrupt.times().first()
-            : "";
-    return "%,d points from the sender have replaced corrupt file %s%s. Points that the sender no longer has are lost. The corrupt file is kept as %s"
-        .formatted(points, corrupt.path(), lost, kept);
   }
 }

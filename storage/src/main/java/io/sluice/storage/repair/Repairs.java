@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -102,14 +103,18 @@ public final class Repairs implements AutoCloseable {
           return Repaired.not(KEPT_MAX + " corrupt files are already being repaired");
         }
         own = kept.computeIfAbsent(key, fresh -> new Kept(region.stagingFolder()));
-        own.rows.put(brought.source(), brought);
+        boolean local = brought.source() == null;
+        if (!local) {
+          own.rows.put(brought.source(), brought);
+        }
         Set<Source> missing = missing(region, corrupt, own);
-        if (!missing.isEmpty()) {
+        if (!missing.isEmpty() && !local) {
           own.touchedAtMs = nowMs;
           return new Repaired(Repaired.State.WAITS, waits(missing));
         }
-        Map<Source, BroughtRows> all = Map.copyOf(own.rows);
-        own.work = worker.submit(() -> repair(region, corrupt, all));
+        List<BroughtRows> all = List.copyOf(own.rows.values());
+        boolean complete = missing.isEmpty() && !all.isEmpty();
+        own.work = worker.submit(() -> repair(region, corrupt, all, complete, brought.force()));
       }
       own.touchedAtMs = nowMs;
       work = own.work;
@@ -149,7 +154,9 @@ public final class Repairs implements AutoCloseable {
   private static Optional<SealedFile> corrupt(LocalRegion region, BroughtRows brought) {
     return region.corrupt().stream()
         .filter(file -> file.end() == brought.end() && file.crc32c() == brought.crc32c())
-        .filter(file -> file.route().broughtBy(brought.source().clusterId()))
+        .filter(
+            file ->
+                brought.source() == null || file.route().broughtBy(brought.source().clusterId()))
         .findFirst();
   }
 
@@ -177,13 +184,17 @@ public final class Repairs implements AutoCloseable {
             .map(source -> source.regionId().toString().substring(0, REGION_ID_CHARS))
             .sorted()
             .collect(Collectors.joining(", "))
-        + "; when its database was dropped there, none come: bring the file back from a backup";
+        + "; when its database was dropped there, none come: bring the file back from a backup, or run REPAIR REGIONS at the receiver";
   }
 
   private Repaired repair(
-      LocalRegion region, SealedFile corrupt, Map<Source, BroughtRows> brought) {
+      LocalRegion region,
+      SealedFile corrupt,
+      List<BroughtRows> brought,
+      boolean complete,
+      boolean force) {
     try {
-      Repaired repaired = corruptFileReplacement.repair(region, corrupt, brought.values());
+      Repaired repaired = corruptFileReplacement.repair(region, corrupt, brought, complete, force);
       LOG.warn("Region {} of {}: {}", region.id(), region.database(), repaired.text());
       return repaired;
     } catch (IOException | StatusException | RuntimeException e) {
@@ -214,13 +225,15 @@ public final class Repairs implements AutoCloseable {
     }
   }
 
-  /** Forgets a failed repair, so that the rows can be brought again. */
+  /** Forgets a failed repair. Its rows stay for the operator who then accepts a loss. */
   private synchronized void forget(LocalRegion region, BroughtRows brought, Future<Repaired> work) {
     Key key = new Key(region.id(), brought.end(), brought.crc32c());
     Kept own = kept.get(key);
     if (own != null && own.work == work) {
-      kept.remove(key);
-      own.discard();
+      own.work = null;
+      if (own.rows.isEmpty()) {
+        kept.remove(key);
+      }
     }
   }
 

@@ -8,6 +8,7 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.DeletedRanges;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.Deletion;
+import io.sluice.storage.region.Fingerprints;
 import io.sluice.storage.region.RegionView.Hidden;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.SourceProgress;
@@ -20,7 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 
 /**
@@ -33,6 +36,8 @@ public final class RepeatRules {
   private final long writtenAfter;
   private final Route route;
   private final List<Function<String, TimeRange>> delivered;
+  private final Fingerprints replaced;
+  private final LongPredicate wasReplaced;
 
   /** What becomes of one point. */
   public enum Verdict {
@@ -57,6 +62,8 @@ public final class RepeatRules {
     this.writtenAfter = overlap.writtenAfter();
     this.route = load.via().then(load.source().clusterId());
     this.delivered = overlap.delivered().stream().map(Coverage::times).toList();
+    this.replaced = overlap.repeats() ? image.removals().replaced() : Fingerprints.NONE;
+    this.wasReplaced = replaced.lookup();
   }
 
   /** Returns whether this region can have received any of the changeset's points. */
@@ -76,9 +83,15 @@ public final class RepeatRules {
    * @param deleted the times whose last deletion was a client's, and may have followed these points
    * @param withdrawn the times at which the sender has deleted points here that it still has
    * @param restored whether the region has changes that the sender has lost
+   * @param merged accepts the time and value of a delivered point that an edit and a merge have
+   *     removed
    */
   public record Series(
-      DeletedRanges covered, DeletedRanges deleted, DeletedRanges withdrawn, boolean restored) {
+      DeletedRanges covered,
+      DeletedRanges deleted,
+      DeletedRanges withdrawn,
+      boolean restored,
+      BiPredicate<Long, Object> merged) {
     /**
      * Judges a point.
      *
@@ -90,7 +103,9 @@ public final class RepeatRules {
       }
       var point = new TimeRange(time, time);
       boolean recorded = covered.touch(point);
-      boolean hasCopy = sent.equals(stored.own());
+      boolean hasCopy =
+          sent.equals(stored.own())
+              || ((visible.any() != null || deleted.touch(point)) && merged.test(time, sent));
       boolean changed;
       if (visible.any() == null) {
         changed = (recorded || hasCopy) && deleted.touch(point);
@@ -125,7 +140,11 @@ public final class RepeatRules {
         DeletedRanges.of(delivered.stream().map(times -> times.apply(series.path())).toList()),
         DeletedRanges.of(deleted),
         DeletedRanges.of(withdrawn),
-        progress.rewoundAt() > 0);
+        progress.rewoundAt() > 0,
+        (time, value) ->
+            replaced.size() > 0
+                && wasReplaced.test(
+                    Fingerprints.of(progress.source().clusterId(), series, time, value)));
   }
 
   private static List<TimeRange> without(List<TimeRange> ranges, TimeRange removed) {

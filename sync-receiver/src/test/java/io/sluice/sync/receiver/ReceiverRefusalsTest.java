@@ -81,7 +81,7 @@ class ReceiverRefusalsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 2", "7, 9"})
+  @CsvSource({"1, 2", (Opening.VERSION + 1) + ", 99"})
   void anotherVersionIsRefusedInWordsItCanRead(int lowest, int highest) throws Exception {
     RawSender sender = new RawSender(server.port()).opening(new Opening(lowest, highest));
     assertRefused(sender, Refusal.VERSION);

@@ -83,7 +83,13 @@ class ReceiverRepairTest {
 
     @Override
     public Repaired repair(
-        String database, CorruptFile file, Source from, Path rows, long sentFromMs, boolean again) {
+        String database,
+        CorruptFile file,
+        Source from,
+        Path rows,
+        long sentFromMs,
+        boolean force,
+        boolean again) {
       try {
         String text = rows == null ? "none" : Files.readString(rows);
         brought.add(text + " from " + sentFromMs + (again ? " again" : ""));

@@ -503,7 +503,13 @@ class SenderCredentialsTest {
 
     @Override
     public Repaired repair(
-        String database, CorruptFile file, Source from, Path rows, long sentFromMs, boolean again) {
+        String database,
+        CorruptFile file,
+        Source from,
+        Path rows,
+        long sentFromMs,
+        boolean force,
+        boolean again) {
       return Repaired.not("the rows were accepted");
     }
   }

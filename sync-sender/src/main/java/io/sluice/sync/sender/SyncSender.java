@@ -5,6 +5,7 @@ import io.sluice.common.node.NodeProblems;
 import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.PathPrefix;
+import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
@@ -579,6 +580,11 @@ public final class SyncSender implements AutoCloseable {
    */
   public PathPrefix prefixOf(long pipeNumber) throws IOException {
     return existing(pipeNumber).spec().scope().prefix();
+  }
+
+  /** Returns the selections of a pipe that this node knows. */
+  public synchronized Optional<PipeScope> scopeOf(long pipeNumber) {
+    return Optional.ofNullable(pipes.get(pipeNumber)).map(pipe -> pipe.spec().scope());
   }
 
   /** Fails if the pipe's budget or schedule holds data back. */

@@ -351,7 +351,13 @@ public sealed interface Frame {
    *
    * @param file as {@link Corrupt} named it
    */
-  record Repair(Asker asker, CorruptFile file, RowsPart part) implements FromSender, Question {}
+  record Repair(Asker asker, CorruptFile file, RowsPart part, boolean force)
+      implements FromSender, Question {
+    /** Brings rows without accepting the loss of any unreadable point. */
+    public Repair(Asker asker, CorruptFile file, RowsPart part) {
+      this(asker, file, part, false);
+    }
+  }
 
   /**
    * Answers {@link Identify}, of a user that exists or not. Since version 2.

@@ -21,6 +21,7 @@ import java.util.UUID;
 final class RepairBody {
   private static final int CORRUPT_WANTED = 0x21;
   private static final int REPAIR = 0x22;
+  private static final int FORCED_REPAIR = 0x23;
   private static final int CORRUPT = 0x1F;
   private static final int REPAIRED = 0x20;
   private static final int UNSELECTED_WANTED = 0x43;
@@ -34,8 +35,8 @@ final class RepairBody {
   static int type(Frame frame) {
     if (frame instanceof Frame.CorruptWanted) {
       return CORRUPT_WANTED;
-    } else if (frame instanceof Frame.Repair) {
-      return REPAIR;
+    } else if (frame instanceof Frame.Repair repair) {
+      return repair.force() ? FORCED_REPAIR : REPAIR;
     } else if (frame instanceof Frame.CorruptFiles) {
       return CORRUPT;
     } else if (frame instanceof Frame.RepairAnswer) {
@@ -99,6 +100,7 @@ final class RepairBody {
   static boolean isFor(int type) {
     return type == CORRUPT_WANTED
         || type == REPAIR
+        || type == FORCED_REPAIR
         || type == CORRUPT
         || type == REPAIRED
         || type == UNSELECTED_WANTED
@@ -113,10 +115,10 @@ final class RepairBody {
     try {
       return switch (type) {
         case CORRUPT_WANTED -> new Frame.CorruptWanted(DigestBody.readAsker(in));
-        case REPAIR -> {
+        case REPAIR, FORCED_REPAIR -> {
           Frame.Asker asker = DigestBody.readAsker(in);
           CorruptFile file = readFile(in);
-          yield new Frame.Repair(asker, file, readPart(in));
+          yield new Frame.Repair(asker, file, readPart(in), type == FORCED_REPAIR);
         }
         case CORRUPT -> {
           List<CorruptFile> files = new ArrayList<>();

@@ -159,6 +159,7 @@ class FrameBytesTest {
     frames.put("rotten_wanted", new Frame.CorruptWanted(asker));
     RowsPart rowsPart = new RowsPart(9, 7, -5, 6, ByteBuffer.wrap(new byte[] {1, 2, 3}));
     frames.put("mend", new Frame.Repair(asker, corrupt, rowsPart));
+    frames.put("forced_repair", new Frame.Repair(asker, corrupt, rowsPart, true));
     frames.put("rotten", new Frame.CorruptFiles(List.of(corrupt)));
     frames.put("mended", new Frame.RepairAnswer(new Repaired(Repaired.State.DONE, "done")));
     frames.put(

@@ -15,8 +15,8 @@ class OpeningTest {
   }
 
   @Test
-  void twoNodesOfThisBuildUseVersion6() {
-    assertThat(Opening.OURS.negotiate(Opening.OURS)).hasValue(6);
+  void twoNodesOfThisBuildUseVersion7() {
+    assertThat(Opening.OURS.negotiate(Opening.OURS)).hasValue(7);
   }
 
   @Test

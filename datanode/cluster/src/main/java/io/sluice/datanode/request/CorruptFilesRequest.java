@@ -8,12 +8,15 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.replica.LocalRegion;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.apache.thrift.TException;
 
 /**
  * Asks for corrupt sealed files of the region's leader that no other replica has, and whose rows
  * came through pipes of one cluster.
+ *
+ * @param origin null for all corrupt files
  */
 public record CorruptFilesRequest(UUID origin) implements RegionRequest<List<CorruptFile>> {
   @Override
@@ -32,12 +35,14 @@ public record CorruptFilesRequest(UUID origin) implements RegionRequest<List<Cor
   }
 
   static List<SealedFile> of(LocalRegion region, UUID origin) {
-    return region.corrupt().stream().filter(file -> file.route().broughtBy(origin)).toList();
+    return region.corrupt().stream()
+        .filter(file -> origin == null || file.route().broughtBy(origin))
+        .toList();
   }
 
   @Override
   public Reply<List<CorruptFile>> ask(DataNodeService.Iface node, String region) throws TException {
-    RegionCorruptFilesResp answer = node.regionRotten(region, origin.toString());
+    RegionCorruptFilesResp answer = node.regionRotten(region, Objects.toString(origin, ""));
     UUID id = UUID.fromString(region);
     return new Reply<>(
         answer.getStatus(), () -> answer.getFiles().stream().map(file -> file(id, file)).toList());

@@ -14,10 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.thrift.TException;
 
-/**
- * Asks for the series that a pipe has quarantined, in order, and for files that were removed
- * unsent.
- */
+/** Asks for the series that a pipe has quarantined, in order, and for its recorded losses. */
 public record QuarantineRequest(long pipeNumber) implements RegionRequest<List<QuarantinedRange>> {
   @Override
   public List<QuarantinedRange> answer(LedRegion leader) throws StatusException {
@@ -30,6 +27,9 @@ public record QuarantineRequest(long pipeNumber) implements RegionRequest<List<Q
       region.image().unsentDrops().stream()
           .filter(drop -> drop.concerns(pipeNumber))
           .forEach(drop -> parts.add(QuarantinedRange.of(drop, region.database())));
+      region.image().removals().losses().stream()
+          .filter(loss -> loss.concerns(pipeNumber))
+          .forEach(loss -> parts.add(QuarantinedRange.of(loss, region.database())));
       return parts;
     }
   }

@@ -8,6 +8,7 @@ import io.sluice.storage.read.RegionReader;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.read.ScanRequest;
 import io.sluice.storage.read.ViewPart;
+import io.sluice.storage.region.Loss;
 import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.UnsentDrop;
@@ -37,6 +38,17 @@ public record QuarantinedRange(QuarantinedSeries series, TimeRange times) {
     SeriesKey all = new SeriesKey(database, "**");
     return new QuarantinedRange(
         new QuarantinedSeries(all, drop.after() + 1, DROPPED, drop.atMs(), reason), drop.times());
+  }
+
+  static QuarantinedRange of(Loss loss, String database) {
+    return new QuarantinedRange(
+        new QuarantinedSeries(
+            new SeriesKey(database, "**"),
+            loss.after() + 1,
+            DROPPED,
+            loss.atMs(),
+            loss.cause().text()),
+        loss.times());
   }
 
   public boolean dropped() {

@@ -29,12 +29,13 @@ public record RepairRequest(BroughtRows brought) implements RegionRequest<Repair
   public Reply<Repaired> ask(DataNodeService.Iface node, String region) throws TException {
     RegionMendReq req =
         new RegionMendReq(
-            region,
-            brought.end(),
-            brought.crc32c(),
-            brought.source().clusterId().toString(),
-            brought.source().regionId().toString(),
-            brought.sentFromMs());
+                region,
+                brought.end(),
+                brought.crc32c(),
+                brought.source() == null ? "" : brought.source().clusterId().toString(),
+                brought.source() == null ? "" : brought.source().regionId().toString(),
+                brought.sentFromMs())
+            .setForce(brought.force());
     if (brought.stagedName() != null) {
       req.setStagedName(brought.stagedName());
     }
@@ -53,9 +54,13 @@ public record RepairRequest(BroughtRows brought) implements RegionRequest<Repair
       throw new IllegalArgumentException("not a name for a staged file");
     }
     Source source =
-        new Source(UUID.fromString(req.getClusterId()), UUID.fromString(req.getSourceRegion()));
+        req.getClusterId().isEmpty()
+            ? null
+            : new Source(
+                UUID.fromString(req.getClusterId()), UUID.fromString(req.getSourceRegion()));
     return new RepairRequest(
-        new BroughtRows(req.getEnd(), req.getCrc32c(), source, name, req.getSentFromMs()));
+        new BroughtRows(
+            req.getEnd(), req.getCrc32c(), source, name, req.getSentFromMs(), req.isForce()));
   }
 
   public static RegionMendResp toWire(Repaired repaired) {

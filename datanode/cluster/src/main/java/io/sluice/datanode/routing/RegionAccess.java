@@ -41,4 +41,9 @@ public interface RegionAccess {
    * @param stagedName letters, digits, '-' and '.', see {@link StagedName}
    */
   void stage(Path file, String stagedName) throws StatusException;
+
+  /** Returns this region with the points that a TTL hides but has not removed yet. */
+  default RegionAccess withExpiredPoints() {
+    return this;
+  }
 }

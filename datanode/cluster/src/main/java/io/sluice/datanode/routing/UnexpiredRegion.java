@@ -28,6 +28,11 @@ record UnexpiredRegion(RegionAccess region, DatabaseTtl ttl, Expiry expiry)
     return ttl.ofDevice(device);
   }
 
+  @Override
+  public RegionAccess withExpiredPoints() {
+    return region;
+  }
+
   private ScanRequest unexpired(ScanRequest request) {
     long[] ttlsMs =
         request.columns().stream()

@@ -102,6 +102,7 @@ public final class StatementNeeds {
           Map.entry(TaskStatement.VerifyPipe.class, Need.of(Privilege.MAINTAIN)),
           Map.entry(TaskStatement.RepairPipe.class, Need.of(Privilege.MAINTAIN)),
           Map.entry(TaskStatement.FetchPipe.class, Need.of(Privilege.MAINTAIN)),
+          Map.entry(TaskStatement.RepairRegions.class, Need.of(Privilege.MAINTAIN)),
           Map.entry(TaskStatement.Scrub.class, Need.of(Privilege.MAINTAIN)),
           Map.entry(TaskStatement.ShowAll.class, Need.of(Privilege.MAINTAIN)),
           Map.entry(TaskStatement.Show.class, Need.of(Privilege.MAINTAIN)),

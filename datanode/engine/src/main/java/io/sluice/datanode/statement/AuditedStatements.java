@@ -43,6 +43,7 @@ final class AuditedStatements {
           TtlStatement.Set.class,
           TtlStatement.Unset.class,
           TaskStatement.RepairPipe.class,
+          TaskStatement.RepairRegions.class,
           ContinuousQueryStatement.Drop.class,
           ContinuousQueryStatement.Recompute.class,
           UserStatement.Drop.class,

@@ -261,7 +261,8 @@ public final class StatementExecutor {
             ports.clusterTasks(),
             verification,
             new PipeFetch(sent, ports.history()),
-            ports.scrub());
+            ports.scrub(),
+            new RegionRepair(regions));
     this.quotas = new QuotaStatements(ports.regions(), ports.configNode());
     this.openQueries = new QueryStatements(ports.running());
     this.users = new UserStatements(ports.configNode(), ports.regions());

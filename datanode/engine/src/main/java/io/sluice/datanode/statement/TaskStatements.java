@@ -22,8 +22,8 @@ import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
 
 /**
- * Executes VERIFY PIPE, REPAIR PIPE, FETCH PIPE and SCRUB as background tasks, whether their client
- * waits or not, and statements about tasks. Thread-safe.
+ * Executes VERIFY PIPE, REPAIR PIPE, FETCH PIPE, REPAIR REGIONS and SCRUB as background tasks,
+ * whether their client waits or not, and statements about tasks. Thread-safe.
  */
 final class TaskStatements {
   private final BackgroundTasks tasks;
@@ -32,6 +32,7 @@ final class TaskStatements {
   private final PipeVerification verification;
   private final PipeFetch fetch;
   private final ClusterScrub scrub;
+  private final RegionRepair regionRepair;
 
   /**
    * @param tasks of this node
@@ -42,7 +43,9 @@ final class TaskStatements {
       TaskTable clusterTasks,
       PipeVerification verification,
       PipeFetch fetch,
-      ClusterScrub scrub) {
+      ClusterScrub scrub,
+      RegionRepair regionRepair) {
+    this.regionRepair = regionRepair;
     this.fetch = fetch;
     this.tasks = tasks;
     this.owners = owners;
@@ -91,6 +94,9 @@ final class TaskStatements {
     }
     if (run instanceof TaskStatement.FetchPipe history) {
       return fetch.execute(history, progress);
+    }
+    if (run instanceof TaskStatement.RepairRegions repair) {
+      return regionRepair.execute(repair, zone, progress);
     }
     TaskStatement.Scrub wanted = (TaskStatement.Scrub) run;
     return ScrubRows.of(scrub.scrub(wanted.regions(), wanted.local(), progress));

@@ -99,6 +99,7 @@ class StatementNeedsTest {
           "REPAIR PIPE p | MAINTAIN",
           "FETCH PIPE p WHERE time > 0 | MAINTAIN",
           "SCRUB REGIONS | MAINTAIN",
+          "REPAIR REGIONS FORCE | MAINTAIN",
           "SHOW TASKS | MAINTAIN",
           "SHOW TASK 1 | MAINTAIN",
           "STOP TASK 1 | MAINTAIN",

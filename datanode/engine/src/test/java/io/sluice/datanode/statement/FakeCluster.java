@@ -159,6 +159,7 @@ public final class FakeCluster extends FakeDatabases {
         new Expiry(
             () -> new CatalogIndex(catalog()),
             new TrustedTime(clock(), MonotonicClock.SYSTEM, 0, TrustedTime.UNKNOWN)),
+        this::features,
         MonotonicClock.SYSTEM);
   }
 

@@ -3,20 +3,27 @@ package io.sluice.datanode.pipe;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.SpaceQuotaInfo;
 import io.sluice.common.sync.BackupRounds;
+import io.sluice.common.sync.PipeScope;
+import io.sluice.common.time.WallClock;
+import io.sluice.storage.region.Loss;
+import io.sluice.storage.region.Removals;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.compact.FileExpiry;
 import io.sluice.storage.region.compact.PipeFloor;
+import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.region.replica.LocalRegions;
 import io.sluice.sync.sender.SyncSender;
 import io.sluice.sync.sender.core.BackupHold;
+import io.sluice.sync.sender.core.FormerDeliveries;
 import io.sluice.sync.sender.port.BackupListener;
 import io.sluice.sync.sender.report.Shipped;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
@@ -84,6 +91,54 @@ public final class BackupHolds implements BackupListener {
         : kept;
   }
 
+  /** Returns what a region keeps although no pipe may select it any more. */
+  Optional<PipeFloor> floorOfUnselected(LocalRegion region) {
+    long after = Math.max(unselectedAfter(region), givenUp.getOrDefault(region.id(), 0L));
+    return after == Long.MAX_VALUE
+        ? Optional.empty()
+        : Optional.of(new PipeFloor(Long.MAX_VALUE, Long.MAX_VALUE, true).keepingAfter(after));
+  }
+
+  private long unselectedAfter(LocalRegion region) {
+    return holds.entrySet().stream()
+        .flatMap(hold -> unselected(region, hold.getKey(), hold.getValue()).stream())
+        .mapToLong(deliveries -> deliveries.keptAfter(WallClock.SYSTEM.nowMs()))
+        .reduce(Long.MAX_VALUE, Math::min);
+  }
+
+  private Optional<UnselectedDeliveries> unselected(
+      LocalRegion region, long pipe, BackupHold hold) {
+    return sender.scopeOf(pipe).map(scope -> new UnselectedDeliveries(region, pipe, scope, hold));
+  }
+
+  /** Logs what a restored receiver lacks of earlier selections. One thread calls this regularly. */
+  void recordLosses() {
+    holds.forEach(
+        (pipe, hold) -> {
+          if (hold.former().filter(FormerDeliveries::lost).isPresent()
+              && sender.scopeOf(pipe).isPresent()
+              && regions.all().stream()
+                  .filter(region -> !recordLoss(region, pipe, hold))
+                  .toList()
+                  .isEmpty()) {
+            holds.replace(pipe, hold, hold.withoutFormer());
+          }
+        });
+  }
+
+  /** Returns whether this node has nothing left to record in a region. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The next call repeats a proposal that has failed.
+  private boolean recordLoss(LocalRegion region, long pipe, BackupHold hold) {
+    if (!region.leads()) {
+      return region.leader().isPresent();
+    }
+    Optional<Loss> loss =
+        unselected(region, pipe, hold)
+            .flatMap(deliveries -> deliveries.unrecordedLoss(WallClock.SYSTEM.nowMs()));
+    loss.ifPresent(found -> region.propose(new LogEntry.RecordRemovals(Removals.of(found))));
+    return loss.isEmpty();
+  }
+
   /** After a restart, a pipe has no position until its receiver answers. */
   private long deliveredTo(Shipped pipe, UUID region) {
     return pipe.receiver() != null
@@ -98,9 +153,11 @@ public final class BackupHolds implements BackupListener {
 
   @Override
   public void expect(long pipeNumber, BackupRounds rounds) {
-    holds.compute(
+    int selection = sender.scopeOf(pipeNumber).map(PipeScope::revision).orElse(0);
+    holds.merge(
         pipeNumber,
-        (pipe, known) -> known == null || known.isOutdatedBy(rounds) ? BackupHold.EXPECTED : known);
+        BackupHold.EXPECTED,
+        (known, first) -> known.isOutdatedBy(rounds) ? known.restored(selection) : known);
   }
 
   @Override
@@ -177,9 +234,11 @@ public final class BackupHolds implements BackupListener {
       long backedUp =
           pipes.stream()
               .mapToLong(pipe -> backedUpTo(pipe.pipeNumber(), region.id()))
-              .reduce(Long.MAX_VALUE, Math::min);
+              .reduce(unselectedAfter(region), Math::min);
       long delivered =
-          pipes.stream().mapToLong(pipe -> deliveredTo(pipe, region.id())).min().orElse(0);
+          pipes.stream()
+              .mapToLong(pipe -> deliveredTo(pipe, region.id()))
+              .reduce(Long.MAX_VALUE, Math::min);
       long after = Math.max(backedUp, givenUp.getOrDefault(region.id(), 0L));
       long released =
           lacksSpace || isNearQuota(region) ? endOfOldest(region, after, delivered) : after;

@@ -5,12 +5,14 @@ import io.sluice.common.file.DurableFiles;
 import io.sluice.common.file.FileTrouble;
 import io.sluice.common.sync.BackupRounds;
 import io.sluice.sync.sender.core.BackupHold;
+import io.sluice.sync.sender.core.FormerDeliveries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,19 +22,22 @@ import org.slf4j.LoggerFactory;
  */
 record BackupHoldsFile(Path file) {
   private static final Logger LOG = LoggerFactory.getLogger("sync.sender");
-  private static final String VERSION = "version=1\n";
+  private static final String VERSION = "version=2\n";
+
+  /** It has no former deliveries. */
+  private static final String VERSION_1 = "version=1\n";
 
   Map<Long, BackupHold> read() {
     Map<Long, BackupHold> holds = new HashMap<>();
     try {
       if (Files.exists(file)) {
         ChecksummedText.open(Files.readString(file))
-            .filter(text -> text.startsWith(VERSION))
+            .filter(text -> text.startsWith(VERSION) || text.startsWith(VERSION_1))
             .orElseThrow(() -> new IOException("it is corrupt or has an unknown version"))
             .lines()
             .skip(1)
-            .map(line -> line.split(" ", -1))
-            .forEach(fields -> holds.put(Long.valueOf(fields[0]), parse(fields)));
+            .forEach(
+                line -> holds.put(Long.valueOf(line.substring(0, line.indexOf(' '))), parse(line)));
       }
     } catch (IOException e) {
       LOG.warn("{} is ignored: {}", file, FileTrouble.textOf(e));
@@ -40,7 +45,27 @@ record BackupHoldsFile(Path file) {
     return holds;
   }
 
-  private static BackupHold parse(String[] fields) {
+  private static FormerDeliveries parseFormer(String text) {
+    String[] fields = text.split(" ", -1);
+    Map<UUID, Long> backedUpTo = new HashMap<>();
+    for (int i = 3; i < fields.length; i += 2) {
+      backedUpTo.put(UUID.fromString(fields[i]), Long.valueOf(fields[i + 1]));
+    }
+    return new FormerDeliveries(
+        Integer.parseInt(fields[0]),
+        Long.parseLong(fields[1]),
+        backedUpTo,
+        Boolean.parseBoolean(fields[2]));
+  }
+
+  private static void append(StringBuilder text, FormerDeliveries former) {
+    text.append(";%s %s %s".formatted(former.revision(), former.round(), former.lost()));
+    former.backedUpTo().forEach((region, index) -> text.append(" " + region + " " + index));
+  }
+
+  private static BackupHold parse(String line) {
+    String[] parts = line.split(";", -1);
+    String[] fields = parts[0].split(" ", -1);
     Map<UUID, BackupHold.Mark> marks = new HashMap<>();
     for (int i = 5; i < fields.length; i += 5) {
       marks.put(
@@ -55,7 +80,8 @@ record BackupHoldsFile(Path file) {
         new BackupRounds(
             UUID.fromString(fields[1]), Long.parseLong(fields[2]), Long.parseLong(fields[3])),
         Integer.parseInt(fields[4]),
-        marks);
+        marks,
+        Stream.of(parts).skip(1).findFirst().map(BackupHoldsFile::parseFormer));
   }
 
   void write(Map<Long, BackupHold> holds) {
@@ -78,6 +104,7 @@ record BackupHoldsFile(Path file) {
                                   mark.deliveredTo(),
                                   mark.round(),
                                   mark.lastPosition())));
+          hold.former().ifPresent(former -> append(text, former));
           text.append('\n');
         });
     try {

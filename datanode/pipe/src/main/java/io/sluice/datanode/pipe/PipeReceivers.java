@@ -166,19 +166,24 @@ final class PipeReceivers implements Receiver.Reaching, SinkProbe {
     }
 
     @Override
-    public Repaired repair(CorruptFile file, RowsFiles.Written rows, long sentFromMs)
+    public Repaired repair(CorruptFile file, RowsFiles.Written rows, long sentFromMs, boolean force)
         throws StatusException {
       try {
-        if (rows == null) {
-          return bring(file, new RowsPart(0, 0, sentFromMs, 0, ByteBuffer.allocate(0)));
+        boolean salvages = receiver.version() >= Opening.VERSION_7;
+        if (!salvages && !force && sentFromMs > file.times().first()) {
+          return Repaired.not(
+              "not repaired, because the sender lacks some of its times. A receiver older than 0.6.0 would discard all points of these times, even the readable ones. Upgrade it, or restore the file from a backup");
         }
-        return bring(file, rows, sentFromMs);
+        return rows == null
+            ? bring(
+                file, new RowsPart(0, 0, sentFromMs, 0, ByteBuffer.allocate(0)), force && salvages)
+            : bring(file, rows, sentFromMs, force && salvages);
       } catch (IOException e) {
         throw refused(e);
       }
     }
 
-    private Repaired bring(CorruptFile file, RowsFiles.Written rows, long sentFromMs)
+    private Repaired bring(CorruptFile file, RowsFiles.Written rows, long sentFromMs, boolean force)
         throws IOException {
       if (rows.lengthBytes() > RowsPart.LENGTH_BYTES_MAX) {
         throw new IOException("rows of " + rows.lengthBytes() + " bytes for one corrupt file");
@@ -195,15 +200,19 @@ final class PipeReceivers implements Receiver.Reaching, SinkProbe {
           int length = bytes.remaining();
           repaired =
               bring(
-                  file, new RowsPart(rows.lengthBytes(), rows.crc32c(), sentFromMs, offset, bytes));
+                  file,
+                  new RowsPart(rows.lengthBytes(), rows.crc32c(), sentFromMs, offset, bytes),
+                  force);
           offset += length;
         }
       }
       return repaired;
     }
 
-    private Repaired bring(CorruptFile file, RowsPart part) throws IOException {
-      return receiver.ask(new Frame.Repair(asker, file, part), Frame.RepairAnswer.class).repaired();
+    private Repaired bring(CorruptFile file, RowsPart part, boolean force) throws IOException {
+      return receiver
+          .ask(new Frame.Repair(asker, file, part, force), Frame.RepairAnswer.class)
+          .repaired();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.sluice.datanode.pipe;
 
 import io.sluice.storage.region.compact.Excess;
+import io.sluice.storage.region.compact.FreedRanges;
 import io.sluice.storage.region.compact.PipeFloor;
 import io.sluice.storage.region.compact.PipeFloors;
 import io.sluice.storage.region.replica.LocalRegion;
@@ -62,9 +63,20 @@ final class PipeRetention implements PipeFloors {
     return regions.find(region).map(local -> floors(pipes, local));
   }
 
+  @Override
+  public List<FreedRanges.Pipe> pipesOf(UUID region) {
+    return shipped.apply(region).stream()
+        .map(
+            pipe ->
+                new FreedRanges.Pipe(
+                    pipe.pipeNumber(), pipe.selection(), pipe.deletions(), pipe.checkpointedTo()))
+        .toList();
+  }
+
   private List<PipeFloor> floors(List<Shipped> pipes, LocalRegion region) {
     List<PipeFloor> floors = new ArrayList<>();
     pipes.forEach(pipe -> floors.add(floor(pipe, region)));
+    holds.floorOfUnselected(region).ifPresent(floors::add);
     if (!pipesComplete.getAsBoolean() && region.image().lastDeletion() > 0) {
       floors.add(UNKNOWN_PIPE);
     }

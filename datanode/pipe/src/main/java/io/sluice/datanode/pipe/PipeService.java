@@ -157,6 +157,7 @@ public final class PipeService implements AutoCloseable {
             table::runningPipes, localRegions, clusterRegions, sender::reportGeneral, clock);
     watch.repeat(WATCH_MS, WATCH_MS, this::watch);
     watch.repeat(MAKE_ROOM_MS, MAKE_ROOM_MS, holds::makeRoom);
+    watch.repeat(MAKE_ROOM_MS, MAKE_ROOM_MS, holds::recordLosses);
   }
 
   private PipeTableHolder openTable(

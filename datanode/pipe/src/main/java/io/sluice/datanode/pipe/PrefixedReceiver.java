@@ -61,15 +61,18 @@ record PrefixedReceiver(Receiver receiver, PathPrefix prefix) implements Receive
   }
 
   @Override
-  public Repaired repair(CorruptFile file, RowsFiles.Written rows, long sentFromMs)
+  public Repaired repair(CorruptFile file, RowsFiles.Written rows, long sentFromMs, boolean force)
       throws StatusException {
     if (rows == null) {
-      return receiver.repair(file, null, sentFromMs);
+      return receiver.repair(file, null, sentFromMs, force);
     }
     try (ChangesetFile copy =
         new OutgoingFile(rows.path(), rows.lengthBytes(), rows.crc32c()).withPrefix(prefix)) {
       return receiver.repair(
-          file, new RowsFiles.Written(copy.path(), copy.lengthBytes(), copy.crc32c()), sentFromMs);
+          file,
+          new RowsFiles.Written(copy.path(), copy.lengthBytes(), copy.crc32c()),
+          sentFromMs,
+          force);
     } catch (IOException e) {
       throw new StatusException(
           StatusCode.PIPE_ERROR, "cannot add the prefix to the rows: " + e.getMessage(), e);

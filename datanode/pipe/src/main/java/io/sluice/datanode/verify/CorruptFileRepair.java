@@ -26,16 +26,22 @@ import java.util.function.Predicate;
 public final class CorruptFileRepair {
   private static final String UNSELECTED =
       "not restored, because it may contain rows that the pipe no longer sends, from an earlier"
-          + " prefix or selection. Send them again, or run REPAIR PIPE ... FORCE to restore only"
-          + " the rows that the pipe sends now";
+          + " prefix or selection. Send them again, or run REPAIR PIPE ... FORCE to give up"
+          + " those that are unreadable";
 
   private final PipeVerifier verifier;
   private final Receiver.Reaching receivers;
   private final RowsFiles rows;
   private final boolean force;
+  private final boolean syncDeletions;
 
   CorruptFileRepair(
-      PipeVerifier verifier, Receiver.Reaching receivers, RowsFiles rows, boolean force) {
+      PipeVerifier verifier,
+      Receiver.Reaching receivers,
+      RowsFiles rows,
+      boolean force,
+      boolean syncDeletions) {
+    this.syncDeletions = syncDeletions;
     this.force = force;
     this.verifier = verifier;
     this.receivers = receivers;
@@ -64,7 +70,8 @@ public final class CorruptFileRepair {
         receivers.reach(
             pipe.number(), region.id(), database, () -> progress.receivers(region.id()))) {
       for (CorruptFile file : receiver.corrupt()) {
-        if (!force && mayHoldUnselectedRows(receiver, file, pipe, database)) {
+        boolean unselected = mayHoldUnselectedRows(receiver, file, pipe, database);
+        if (unselected && !force) {
           outcomes.add(new Outcome(file, receiver.named(), Repaired.not(UNSELECTED)));
           continue;
         }
@@ -72,15 +79,31 @@ public final class CorruptFileRepair {
         TimeRange times =
             file.times()
                 .intersect(new TimeRange(firstTimeMs, pipe.scope().selection().times().last()));
-        long completeFromMs = verifier.completeFromMs(pipe.scope().startTimeMs(), database);
+        long completeFromMs =
+            unselected ? Long.MAX_VALUE : completeFrom(file, pipe, region, database);
         Repaired repaired =
             times.empty()
-                ? receiver.repair(file, null, completeFromMs)
+                ? receiver.repair(file, null, completeFromMs, force)
                 : one(receiver, file, completeFromMs, times, pipe, region, database);
         outcomes.add(new Outcome(file, receiver.named(), repaired));
       }
     }
     return outcomes;
+  }
+
+  /**
+   * Returns the time from which the region still has every point that it may have sent into a file.
+   */
+  private long completeFrom(
+      CorruptFile file, VerifiedPipe pipe, RegionAccess region, String database)
+      throws StatusException {
+    TimeRange freed =
+        FreedTimes.withDeletionsOf(
+                syncDeletions ? List.of() : pipe.scope().selection().patterns(), region)
+            .intersect(file.times())
+            .span();
+    long unexpired = verifier.completeFromMs(pipe.scope().startTimeMs(), database);
+    return freed.empty() ? unexpired : Math.max(unexpired, TimeRange.after(freed.last()).first());
   }
 
   /** A replacement would lack the rows that only an earlier pipe or selection included. */
@@ -129,7 +152,8 @@ public final class CorruptFileRepair {
     Predicate<SeriesKey> sent = key -> selected.matches(key.path()) && !leftOut.contains(key);
     try (RowsFiles.Written written =
         parts.isEmpty() ? null : rows.write(region, parts, sent).orElse(null)) {
-      return receiver.repair(file, written, firstTimeMs);
+      return receiver.repair(
+          file, written, leftOut.isEmpty() ? firstTimeMs : Long.MAX_VALUE, force);
     } catch (IOException e) {
       throw new StatusException(
           StatusCode.PIPE_ERROR, "cannot prepare the rows for sending: " + e.getMessage(), e);

@@ -1,5 +1,7 @@
 package io.sluice.datanode.verify;
 
+import io.sluice.common.feature.ClusterFeatures;
+import io.sluice.common.feature.Feature;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.path.PatternSet;
 import io.sluice.common.status.StatusCode;
@@ -7,6 +9,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.time.TimeSet;
 import io.sluice.datanode.catalog.Expiry;
 import io.sluice.datanode.request.DeletedSeriesRequest;
 import io.sluice.datanode.request.DigestRequest;
@@ -26,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Compares regions with the receiver of a pipe. Calls block, perhaps for hours. Thread-safe. */
 public final class PipeVerifier {
@@ -49,6 +53,7 @@ public final class PipeVerifier {
   private final Receiver.Reaching receivers;
   private final RowsFiles rows;
   private final Expiry expiry;
+  private final Supplier<ClusterFeatures> features;
   private final MonotonicClock clock;
 
   /**
@@ -56,7 +61,12 @@ public final class PipeVerifier {
    * @param expiry expired points are not compared
    */
   public PipeVerifier(
-      Receiver.Reaching receivers, RowsFiles rows, Expiry expiry, MonotonicClock clock) {
+      Receiver.Reaching receivers,
+      RowsFiles rows,
+      Expiry expiry,
+      Supplier<ClusterFeatures> features,
+      MonotonicClock clock) {
+    this.features = features;
     this.receivers = receivers;
     this.rows = rows;
     this.expiry = expiry;
@@ -81,10 +91,10 @@ public final class PipeVerifier {
   /**
    * Repairs corrupt files of receivers.
    *
-   * @param force whether to give up the rows of a file that the pipe no longer sends
+   * @param force whether to give up the unreadable rows of a file that the pipe cannot send
    */
-  public CorruptFileRepair corruptFileRepair(boolean force) {
-    return new CorruptFileRepair(this, receivers, rows, force);
+  public CorruptFileRepair corruptFileRepair(boolean force, boolean syncDeletions) {
+    return new CorruptFileRepair(this, receivers, rows, force, syncDeletions);
   }
 
   /** The earliest time at which rows of some device are sent and have not expired. */
@@ -179,8 +189,23 @@ public final class PipeVerifier {
           completeFromMs(Long.MIN_VALUE, database),
           !expiry.ttl(database).uniform(),
           cutoffs.report(),
-          inherited.size());
+          inherited.size(),
+          limits(times, pipe, region));
     }
+  }
+
+  private RegionReport.Limits limits(TimeRange times, VerifiedPipe pipe, RegionAccess region)
+      throws StatusException {
+    var lost =
+        new TimeSet(
+            region.ask(new QuarantineRequest(pipe.number())).stream()
+                .filter(QuarantinedRange::dropped)
+                .map(QuarantinedRange::times)
+                .toList());
+    TimeSet freed =
+        features.get().supports(Feature.DELETION_EFFECTS) ? FreedTimes.of(region) : TimeSet.EMPTY;
+    return new RegionReport.Limits(
+        times, freed.intersect(times), lost.intersect(times), pipe.inheritedBefore());
   }
 
   private record Outcome(List<RowDifference> confirmed, List<RowDifference> unsettled) {}

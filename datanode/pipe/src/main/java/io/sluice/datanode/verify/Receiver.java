@@ -61,8 +61,10 @@ public interface Receiver extends AutoCloseable {
    *
    * @param rows null if the receiver lacks none
    * @param sentFromMs earlier rows have expired or are not sent
+   * @param force whether the operator accepts the loss of the points that these rows lack
    */
-  Repaired repair(CorruptFile file, RowsFiles.Written rows, long sentFromMs) throws StatusException;
+  Repaired repair(CorruptFile file, RowsFiles.Written rows, long sentFromMs, boolean force)
+      throws StatusException;
 
   /** Bytes of all requests and responses so far. */
   long exchangedBytes();

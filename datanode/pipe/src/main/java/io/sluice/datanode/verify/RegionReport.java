@@ -1,5 +1,7 @@
 package io.sluice.datanode.verify;
 
+import io.sluice.common.time.TimeRange;
+import io.sluice.common.time.TimeSet;
 import io.sluice.storage.point.SeriesKey;
 import java.util.List;
 
@@ -34,7 +36,28 @@ public record RegionReport(
     long firstShownTime,
     boolean ttlVaries,
     ReceiverExpiry receiverExpiry,
-    int inheritedDevices) {
+    int inheritedDevices,
+    Limits limits) {
+  /**
+   * What else limits the meaning of "equal".
+   *
+   * @param times what the statement and the pipe's selection have asked for
+   * @param freed times of which the sender has removed files
+   * @param lost the times of the pipe's recorded losses
+   * @param inheritedBefore the older rows of the inherited devices precede this time
+   */
+  public record Limits(TimeRange times, TimeSet freed, TimeSet lost, long inheritedBefore) {}
+
+  /** Returns the times at which the receiver can lack rows without a difference being found. */
+  public TimeSet uncompared() {
+    return TimeSet.of(
+            TimeRange.before(limits.times.first()),
+            TimeRange.after(limits.times.last()),
+            TimeRange.before(firstShownTime),
+            TimeRange.before(receiverExpiry.firstShownTime()))
+        .union(limits.freed);
+  }
+
   public RegionReport {
     differences = List.copyOf(differences);
     leftOut = List.copyOf(leftOut);

@@ -120,7 +120,7 @@ class AlteredSelectionTest extends SelectingClusters {
 
     select(TimeRange.ALL, TEMP);
     edge.verifier()
-        .corruptFileRepair(true)
+        .corruptFileRepair(true, syncDeletions)
         .repair(verified(), edge.clusterRegions.regionForWriting(DEVICE), "root.line");
     assertAtCloud("temp 1", "temp 2");
   }

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.sluice.common.file.FlippedBit;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.AppliedPosition;
+import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.sync.repair.Repaired;
@@ -27,6 +28,7 @@ import io.sluice.storage.repair.Repairs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,6 +38,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.tsfile.enums.TSDataType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A bit flips in files of a receiver that has one replica; its sender has the rows still. */
 @Tag("pipes")
@@ -52,11 +56,15 @@ class CorruptReceiverTest extends ConnectedClusters {
 
   /** The result for each file after all regions have sent their rows. */
   private List<Repaired> bringBack() throws Exception {
+    return bringBack(false);
+  }
+
+  private List<Repaired> bringBack(boolean force) throws Exception {
     Map<CorruptFile, Repaired> last = new LinkedHashMap<>();
     onEachRegionOfTheEdge(
             (region, database) ->
                 edge.verifier()
-                    .corruptFileRepair(false)
+                    .corruptFileRepair(force, syncDeletions)
                     .repair(verified(Long.MIN_VALUE), region, database))
         .forEach(all -> all.forEach(outcome -> last.put(outcome.file(), outcome.repaired())));
     return List.copyOf(last.values());
@@ -214,19 +222,38 @@ class CorruptReceiverTest extends ConnectedClusters {
     assertThat(cloud.points()).isEqualTo(before);
   }
 
-  @Test
-  void whatTheSenderHasNotAnyMoreIsSaidToBeGone() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @Tag("essential")
+  void whatTheSenderNoLongerHasIsGivenUpOnlyWithForce(boolean expired) throws Exception {
+    syncDeletions = false;
     run(1);
     long now = System.currentTimeMillis();
     edge.write(row("root.v.d0", "s", now - 5_000_000, 1), "root.v.d0");
     edge.write(row("root.v.d0", "s", now, 2), "root.v.d0");
     shipped();
-    edge.setTtl("root.v", 3_600_000);
-    rot(files().get(0));
-    List<Repaired> repaired = bringBack();
+    if (expired) {
+      edge.setTtl("root.v", 3_600_000);
+    } else {
+      edge.write(
+          new LogEntry.DeleteData(
+              PipeSelection.ALL.patterns(), new TimeRange(now - 5_000_000, now - 1)),
+          "root.v.d0");
+    }
+    SealedFile corrupt = rot(files().get(0));
+    assertThat(bringBack())
+        .singleElement()
+        .asString()
+        .contains("NOT", Instant.ofEpochMilli(now - 5_000_000).toString(), "FORCE");
+    assertThat(target().corrupt()).containsExactly(corrupt);
+
+    List<Repaired> repaired = bringBack(true);
     assertThat(repaired).hasSize(1);
     assertThat(repaired.get(0).state()).isEqualTo(Repaired.State.DONE);
-    assertThat(repaired.get(0).text()).contains("has or sends nothing before").contains("1 points");
+    assertThat(repaired.get(0).text()).contains("Lost: ", "1 points from the sender");
+    assertThat(target().image().removals().ownLosses())
+        .singleElement()
+        .matches(loss -> loss.times().contains(now - 5_000_000) && !loss.times().contains(now));
     assertThat(cloud.points()).containsOnlyKeys("root.v.d0.s " + now);
   }
 
@@ -259,7 +286,7 @@ class CorruptReceiverTest extends ConnectedClusters {
     SealedFile file = target().corrupt().get(0);
     Source source = new Source(file.route().clusters().get(0), new UUID(0, 1));
     return repairs
-        .bring(target(), new BroughtRows(end, file.crc32c(), source, stagedName, 0))
+        .bring(target(), new BroughtRows(end, file.crc32c(), source, stagedName, 0, false))
         .state();
   }
 

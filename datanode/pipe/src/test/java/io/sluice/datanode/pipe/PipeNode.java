@@ -132,7 +132,10 @@ public final class PipeNode extends LoopbackNode {
     files.reportDamageTo(host::suspect);
     CorruptFileReplacement replacement =
         new CorruptFileReplacement(
-            reader(), new ChunkCutter(SealOptions.DEFAULT), new TsFileMerger(SealOptions.DEFAULT));
+            reader(),
+            new ChunkCutter(SealOptions.DEFAULT),
+            new TsFileMerger(SealOptions.DEFAULT),
+            TimePrecision.MILLISECOND);
     route(
         new RegionRoutes.Local(
             id,
@@ -295,7 +298,12 @@ public final class PipeNode extends LoopbackNode {
   }
 
   PipeVerifier verifier() {
-    return new PipeVerifier(pipes.receivers(), pipes.rowsFiles(), expiry, MonotonicClock.SYSTEM);
+    return new PipeVerifier(
+        pipes.receivers(),
+        pipes.rowsFiles(),
+        expiry,
+        clusterRegions::features,
+        MonotonicClock.SYSTEM);
   }
 
   RegionScrub scrubs() {

@@ -46,9 +46,10 @@ class PipeRetentionTest {
     }
   }
 
-  private static List<PipeFloor> floors(PipeNode node, boolean tableComplete) {
+  private List<PipeFloor> floors(PipeNode node, boolean tableComplete) {
+    var holds = new BackupHolds(node.host(), null, null, folder.resolve("holds"));
     return new PipeRetention(
-            node.host(), region -> List.of(), () -> true, () -> tableComplete, null, null, null)
+            node.host(), region -> List.of(), () -> true, () -> tableComplete, null, holds, null)
         .of(node.regions().get(0).id())
         .orElseThrow();
   }

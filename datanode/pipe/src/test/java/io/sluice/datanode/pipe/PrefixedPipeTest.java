@@ -195,7 +195,9 @@ class PrefixedPipeTest extends ConnectedClusters {
     assertThat(verify()).noneMatch(RegionReport::equal);
     onEachRegionOfTheEdge(
         (region, database) ->
-            edge.verifier().corruptFileRepair(false).repair(verified(), region, database));
+            edge.verifier()
+                .corruptFileRepair(false, syncDeletions)
+                .repair(verified(), region, database));
     awaitArrived();
   }
 

@@ -123,7 +123,7 @@ abstract class SelectingClusters extends ConnectedClusters {
 
   final List<CorruptFileRepair.Outcome> restore() throws Exception {
     return edge.verifier()
-        .corruptFileRepair(false)
+        .corruptFileRepair(false, syncDeletions)
         .repair(verified(), edge.clusterRegions.regionForWriting(DEVICE), "root.line");
   }
 

@@ -62,7 +62,12 @@ class VerifiedPipeTest extends ConnectedClusters {
   private List<RegionReport> reports(Receiver.Reaching receivers, long startTimeMs, boolean repairs)
       throws Exception {
     PipeVerifier verifier =
-        new PipeVerifier(receivers, edge.pipes().rowsFiles(), edge.expiry, MonotonicClock.SYSTEM);
+        new PipeVerifier(
+            receivers,
+            edge.pipes().rowsFiles(),
+            edge.expiry,
+            edge.clusterRegions::features,
+            MonotonicClock.SYSTEM);
     return onEachRegionOfTheEdge(
         (region, database) ->
             repairs
@@ -418,9 +423,9 @@ class VerifiedPipeTest extends ConnectedClusters {
     }
 
     @Override
-    public Repaired repair(CorruptFile file, RowsFiles.Written rows, long sentFromMs)
+    public Repaired repair(CorruptFile file, RowsFiles.Written rows, long sentFromMs, boolean force)
         throws StatusException {
-      return real.repair(file, rows, sentFromMs);
+      return real.repair(file, rows, sentFromMs, force);
     }
 
     @Override

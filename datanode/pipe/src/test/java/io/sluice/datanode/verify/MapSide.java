@@ -153,7 +153,7 @@ final class MapSide implements Here, Receiver {
   }
 
   @Override
-  public Repaired repair(CorruptFile file, RowsFiles.Written rows, long sentFromMs) {
+  public Repaired repair(CorruptFile file, RowsFiles.Written rows, long sentFromMs, boolean force) {
     throw new UnsupportedOperationException();
   }
 

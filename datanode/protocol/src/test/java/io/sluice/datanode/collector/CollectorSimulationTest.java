@@ -158,7 +158,7 @@ class CollectorSimulationTest {
           plc.change("optional");
         }
       }
-        // After a reboot, a clock that is ahead counts as the right one.
+      // After a reboot, a clock that is ahead counts as the right one.
       case 3 -> plc.clockErrorMs = random.nextInt(-1, plant.reboots ? 1 : 2) * 3_600_000L;
       case 4 -> outage(plant, random, random.nextInt(700_000));
       default -> outage(plant, random, random.nextInt(15_000));

@@ -29,6 +29,7 @@ import io.sluice.storage.region.ReplicaState;
 import io.sluice.storage.region.SharedLogPlace;
 import io.sluice.storage.region.compact.Excess;
 import io.sluice.storage.region.compact.FileExpiry;
+import io.sluice.storage.region.compact.FreedRanges;
 import io.sluice.storage.region.compact.PipeFloor;
 import io.sluice.storage.region.compact.PipeFloors;
 import io.sluice.storage.region.replica.FirstEntries;
@@ -212,6 +213,11 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
     @Override
     public Optional<List<PipeFloor>> of(UUID region) {
       return floors.of(region);
+    }
+
+    @Override
+    public List<FreedRanges.Pipe> pipesOf(UUID region) {
+      return floors.pipesOf(region);
     }
 
     @Override

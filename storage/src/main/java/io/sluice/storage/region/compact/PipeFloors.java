@@ -16,6 +16,11 @@ public interface PipeFloors {
    */
   Optional<List<PipeFloor>> of(UUID region);
 
+  /** Returns the pipes that select the region's database. */
+  default List<FreedRanges.Pipe> pipesOf(UUID region) {
+    return List.of();
+  }
+
   /** Whether {@link #takeExcess} has an answer. */
   default boolean hasExcess(UUID region) {
     return false;

@@ -63,6 +63,7 @@ final class EntryBodyReader {
   static final int LATE_DELETION = 90;
   static final int RESTORED_LEADER = 91;
   static final int DELETION_WITH_EFFECT = 93;
+  static final int RECORD_REMOVALS = 94;
 
   private EntryBodyReader() {}
 
@@ -150,6 +151,8 @@ final class EntryBodyReader {
         return readReceived(in, sync);
       case CHANGE_DEFERRALS:
         return new LogEntry.ChangeDeferrals(in.getLong(), DeferralFields.readChange(in));
+      case RECORD_REMOVALS:
+        return new LogEntry.RecordRemovals(RemovalsFields.read(in));
       case TRACK_SOURCE:
         return new LogEntry.TrackSource(
             SyncBytes.readSource(sync), in.getLong(), EntryFields.readRange(in));

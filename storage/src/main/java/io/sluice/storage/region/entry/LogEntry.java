@@ -19,6 +19,7 @@ import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.Deletion;
 import io.sluice.storage.region.DeletionEffect;
 import io.sluice.storage.region.Delivery;
+import io.sluice.storage.region.Removals;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SelectionStep;
 import io.sluice.storage.region.SourceProgress;
@@ -536,4 +537,7 @@ public sealed interface LogEntry {
       return devices.contains(device);
     }
   }
+
+  /** Adds to what the region remembers of points that it no longer has. */
+  record RecordRemovals(Removals added) implements LogEntry {}
 }

@@ -238,6 +238,8 @@ public final class LogEntryBytes {
       return EntryBodyReader.RECEIVED;
     } else if (entry instanceof LogEntry.TrackSource) {
       return EntryBodyReader.TRACK_SOURCE;
+    } else if (entry instanceof LogEntry.RecordRemovals) {
+      return EntryBodyReader.RECORD_REMOVALS;
     } else if (entry instanceof LogEntry.ChangeDeferrals) {
       return EntryBodyReader.CHANGE_DEFERRALS;
     } else if (entry instanceof Compact) {
@@ -389,6 +391,8 @@ public final class LogEntryBytes {
       out.writeLong(remove.last());
     } else if (entry instanceof LogEntry.DropUnsent unsent) {
       UnsentDropFields.write(out, unsent.drop());
+    } else if (entry instanceof LogEntry.RecordRemovals removals) {
+      RemovalsFields.write(out, removals.added());
     }
   }
 

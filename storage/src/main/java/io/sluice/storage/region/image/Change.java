@@ -12,6 +12,7 @@ import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.Delivery;
 import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.RegionView.Hidden;
+import io.sluice.storage.region.Removals;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.SelectionStep;
@@ -103,6 +104,9 @@ public sealed interface Change {
 
   /** Files are to be removed, or were removed, before pipes had sent them. */
   record UnsentDropped(UnsentDrop drop) implements Change {}
+
+  /** Adds to {@link RegionImage#removals}. */
+  record RemovalsRecorded(Removals added) implements Change {}
 
   /** Replaces the merges and removals that are pending. */
   record OrdersSet(FileOrders orders) implements Change {}

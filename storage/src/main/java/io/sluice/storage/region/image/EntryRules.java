@@ -122,6 +122,8 @@ public final class EntryRules {
           index, known ? List.of(new Change.PipeForgotten(forget.pipeNumber())) : List.of());
     } else if (entry instanceof LogEntry.DropUnsent unsent) {
       return Decision.bookkeeping(index, List.of(new Change.UnsentDropped(unsent.drop())));
+    } else if (entry instanceof LogEntry.RecordRemovals removals) {
+      return Decision.bookkeeping(index, List.of(new Change.RemovalsRecorded(removals.added())));
     } else if (entry instanceof FileOrder) {
       // Replicas execute the order later, independently of the log.
       return Decision.bookkeeping(index, List.of());

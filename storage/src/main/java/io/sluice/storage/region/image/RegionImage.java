@@ -15,6 +15,7 @@ import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.point.TagFilter;
 import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.Delivery;
+import io.sluice.storage.region.Removals;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.SourceProgress;
 import io.sluice.storage.region.TypeChange;
@@ -84,6 +85,7 @@ public record RegionImage(
     long reachedMs,
     long droppedIndex,
     List<UnsentDrop> unsentDrops,
+    Removals removals,
     List<SealedFile> files,
     FileOrders orders) {
 
@@ -126,6 +128,7 @@ public record RegionImage(
           NOTHING_REACHED,
           NOT_DROPPED,
           List.of(),
+          Removals.NONE,
           List.of(),
           FileOrders.NONE);
 
@@ -217,6 +220,8 @@ public record RegionImage(
       return droppedAt(dropped.index());
     } else if (change instanceof Change.UnsentDropped unsent) {
       return withUnsentDrop(unsent.drop());
+    } else if (change instanceof Change.RemovalsRecorded recorded) {
+      return with(copy -> copy.removals = removals.with(recorded.added()));
     } else if (change instanceof Change.FileAdded added) {
       return withAddedFiles(List.of(added.file()));
     } else if (change instanceof Change.FilesMerged merge) {
@@ -500,6 +505,7 @@ public record RegionImage(
     private long reachedMs;
     private long droppedIndex;
     private List<UnsentDrop> unsentDrops;
+    private Removals removals;
     private List<SealedFile> files;
     private FileOrders orders;
 
@@ -527,6 +533,7 @@ public record RegionImage(
       reachedMs = image.reachedMs;
       droppedIndex = image.droppedIndex;
       unsentDrops = image.unsentDrops;
+      removals = image.removals;
       files = image.files;
       orders = image.orders;
     }
@@ -556,6 +563,7 @@ public record RegionImage(
           reachedMs,
           droppedIndex,
           unsentDrops,
+          removals,
           files,
           orders);
     }

@@ -4,6 +4,7 @@ import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.QuarantinedSeries;
+import io.sluice.storage.region.Removals;
 import io.sluice.storage.region.image.AppliedWrites;
 import io.sluice.storage.region.image.Change;
 import io.sluice.storage.region.image.FileOrders;
@@ -94,6 +95,9 @@ final class ManifestBase {
       changes.add(new Change.DatabaseDropped(image.droppedIndex()));
     }
     image.unsentDrops().forEach(drop -> changes.add(new Change.UnsentDropped(drop)));
+    if (!image.removals().equals(Removals.NONE)) {
+      changes.add(new Change.RemovalsRecorded(image.removals()));
+    }
     image.files().forEach(file -> changes.add(new Change.FileAdded(file)));
     changes.add(Change.Advanced.to(image));
     return changes;

@@ -20,6 +20,7 @@ import io.sluice.storage.region.entry.DeletionFields;
 import io.sluice.storage.region.entry.DeliveryFields;
 import io.sluice.storage.region.entry.EntryFields;
 import io.sluice.storage.region.entry.PropertyFields;
+import io.sluice.storage.region.entry.RemovalsFields;
 import io.sluice.storage.region.entry.ResendFields;
 import io.sluice.storage.region.entry.SelectionStepFields;
 import io.sluice.storage.region.entry.TypeChangeFields;
@@ -70,6 +71,7 @@ final class ManifestRecords {
   private static final int TYPE_CHANGED = 85;
   private static final int DEFERRALS_WITH_HISTORY_SET = 92;
   private static final int DELETION_WITH_EFFECT = 93;
+  private static final int REMOVALS_RECORDED = 94;
 
   private ManifestRecords() {}
 
@@ -179,6 +181,9 @@ final class ManifestRecords {
     } else if (change instanceof Change.UnsentDropped unsent) {
       out.writeByte(UNSENT_DROPPED);
       UnsentDropFields.write(out, unsent.drop());
+    } else if (change instanceof Change.RemovalsRecorded removals) {
+      out.writeByte(REMOVALS_RECORDED);
+      RemovalsFields.write(out, removals.added());
     } else if (change instanceof Change.FileAdded added) {
       writeAdded(out, added.file());
     } else if (change instanceof Change.FilesMerged merge) {
@@ -288,6 +293,8 @@ final class ManifestRecords {
         return new Change.TimesReached(in.getLong());
       case DATABASE_DROPPED:
         return new Change.DatabaseDropped(in.getLong());
+      case REMOVALS_RECORDED:
+        return new Change.RemovalsRecorded(RemovalsFields.read(in));
       case UNSENT_DROPPED:
         return new Change.UnsentDropped(UnsentDropFields.read(in));
       case FILE_ADDED:

@@ -21,6 +21,11 @@ import io.sluice.storage.point.SeriesProperties;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.Deletion;
 import io.sluice.storage.region.DeletionEffect;
+import io.sluice.storage.region.Fingerprints;
+import io.sluice.storage.region.FreedRange;
+import io.sluice.storage.region.Loss;
+import io.sluice.storage.region.PassedRange;
+import io.sluice.storage.region.Removals;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.UnsentDrop;
 import io.sluice.storage.region.Writes;
@@ -54,6 +59,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.LongStream;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.file.metadata.enums.CompressionType;
 import org.apache.tsfile.file.metadata.enums.TSEncoding;
@@ -402,6 +408,27 @@ class LogEntryBytesTest {
                 + "0000000000000007"
                 + "04"
                 + "00000000");
+    assertThat(LogEntryBytes.decode(ByteBuffer.wrap(bytes))).isEqualTo(entry);
+  }
+
+  @Test
+  void recordRemovalsHasTheDocumentedFields() throws Exception {
+    LogEntry entry =
+        new LogEntry.RecordRemovals(
+            new Removals(
+                List.of(new FreedRange(1, 2, new TimeRange(3, 4), List.of(5L), true)),
+                List.of(new Loss(Loss.Cause.FREED, 6, 7, 8, new TimeRange(9, 10), 11)),
+                new Fingerprints(LongStream.of(12)),
+                List.of(new PassedRange(13, 14, 15))));
+    byte[] bytes = LogEntryBytes.encode(entry);
+    assertThat(HexFormat.of().formatHex(bytes))
+        .startsWith("5345015e")
+        .endsWith(
+            "00000001%016x%016x%016x%016x00000001%016x01".formatted(1, 2, 3, 4, 5)
+                + "00000001000000054652454544%016x%016x%016x%016x%016x%016x"
+                    .formatted(6, 7, 8, 9, 10, 11)
+                + "00000001%016x".formatted(12)
+                + "00000001%016x%016x%016x".formatted(13, 14, 15));
     assertThat(LogEntryBytes.decode(ByteBuffer.wrap(bytes))).isEqualTo(entry);
   }
 }

@@ -17,9 +17,14 @@ import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesProperties;
 import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.Delivery;
+import io.sluice.storage.region.Fingerprints;
+import io.sluice.storage.region.FreedRange;
+import io.sluice.storage.region.Loss;
+import io.sluice.storage.region.PassedRange;
 import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.RegionRefusedException;
 import io.sluice.storage.region.RegionView.Hidden;
+import io.sluice.storage.region.Removals;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.SelectionStep;
@@ -45,6 +50,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.LongStream;
 import org.apache.tsfile.enums.TSDataType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -393,6 +399,12 @@ class ManifestTest {
             new Change.TypeChanged(
                 7, new TypeChange("root.x.d1", Writes.spec("a", TSDataType.DOUBLE), way)),
             new Change.DatabaseDropped(9),
+            new Change.RemovalsRecorded(
+                new Removals(
+                    List.of(new FreedRange(1, 2, new TimeRange(3, 4), List.of(5L), true)),
+                    List.of(new Loss(Loss.Cause.FREED, 6, 7, 8, new TimeRange(9, 10), 11)),
+                    new Fingerprints(LongStream.of(12)),
+                    List.of(new PassedRange(13, 14, 15)))),
             new Change.UnsentDropped(
                 new UnsentDrop(List.of(3L, 4L), 1, 2, 3, 4, 5, new TimeRange(6, 7))),
             new Change.FileAdded(from));

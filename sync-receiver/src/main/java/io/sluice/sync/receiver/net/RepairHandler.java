@@ -123,6 +123,7 @@ final class RepairHandler {
             repair.asker().source(),
             arriving.path,
             part.sentFromMs(),
+            repair.force(),
             again);
     if (repaired.state() == Repaired.State.WORKS) {
       return new Frame.Wait();

@@ -33,9 +33,16 @@ public interface CorruptFiles {
    *
    * @param rows a whole TsFile, which stays its owner's; null: none that are not here already
    * @param sentFromMs rows before it the sender does not have any more, or does not send
+   * @param force whether the operator accepts the loss of unreadable points that the sender lacks
    * @param again whether the same was said before and answered {@link Repaired.State#WORKS}
    */
   Repaired repair(
-      String database, CorruptFile file, Source source, Path rows, long sentFromMs, boolean again)
+      String database,
+      CorruptFile file,
+      Source source,
+      Path rows,
+      long sentFromMs,
+      boolean force,
+      boolean again)
       throws TargetUnavailableException;
 }

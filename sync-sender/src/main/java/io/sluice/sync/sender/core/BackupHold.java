@@ -3,7 +3,9 @@ package io.sluice.sync.sender.core;
 import io.sluice.common.sync.BackupRounds;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /**
  * What a pipe knows about the part of its deliveries that its receiver has backed up. It compares
@@ -12,9 +14,11 @@ import java.util.UUID;
  * @param rounds the receiver's latest report
  * @param revision of the pipe's selection. A wider one delivers old files again.
  */
-public record BackupHold(BackupRounds rounds, int revision, Map<UUID, Mark> marks) {
+public record BackupHold(
+    BackupRounds rounds, int revision, Map<UUID, Mark> marks, Optional<FormerDeliveries> former) {
   /** The receiver has a schedule, but has not answered a heartbeat. */
-  public static final BackupHold EXPECTED = new BackupHold(BackupRounds.NONE, 0, Map.of());
+  public static final BackupHold EXPECTED =
+      new BackupHold(BackupRounds.NONE, 0, Map.of(), Optional.empty());
 
   /**
    * Log indexes of a region.
@@ -62,7 +66,45 @@ public record BackupHold(BackupRounds rounds, int revision, Map<UUID, Mark> mark
                   region,
                   marks.getOrDefault(region, new Mark(0, 0, now.begun(), 0)).after(now, position)));
     }
-    return new BackupHold(now, selection, next);
+    return new BackupHold(
+        now,
+        selection,
+        next,
+        isOutdatedBy(now)
+            ? restored(selection).former
+            : formerAt(selection).flatMap(deliveries -> deliveries.after(now)));
+  }
+
+  /** Returns the knowledge about a receiver that has lost its latest deliveries. */
+  public BackupHold restored(int selection) {
+    return new BackupHold(
+        BackupRounds.NONE, 0, Map.of(), formerAt(selection).map(FormerDeliveries::asLost));
+  }
+
+  /**
+   * Returns the deliveries under selections before this one. The selection can change between two
+   * heartbeats.
+   */
+  public Optional<FormerDeliveries> formerAt(int selection) {
+    if (selection <= revision || rounds.equals(BackupRounds.NONE)) {
+      return former;
+    }
+    return Optional.of(
+        former
+            .map(earlier -> earlier.inRound(FormerDeliveries.UNKNOWN))
+            .orElseGet(
+                () ->
+                    new FormerDeliveries(
+                        revision,
+                        FormerDeliveries.UNKNOWN,
+                        marks.keySet().stream()
+                            .collect(Collectors.toMap(region -> region, this::backedUpTo)),
+                        false)));
+  }
+
+  /** Returns the knowledge after the loss of the former deliveries has been recorded. */
+  public BackupHold withoutFormer() {
+    return new BackupHold(rounds, revision, marks, Optional.empty());
   }
 
   /** Returns the log index up to which a region is in a backup. */
@@ -81,6 +123,7 @@ public record BackupHold(BackupRounds rounds, int revision, Map<UUID, Mark> mark
   public boolean isWorthSaving(BackupHold earlier) {
     return !rounds.equals(earlier.rounds)
         || revision != earlier.revision
+        || !former.equals(earlier.former)
         || !marks.keySet().equals(earlier.marks.keySet())
         || marks.entrySet().stream()
             .anyMatch(

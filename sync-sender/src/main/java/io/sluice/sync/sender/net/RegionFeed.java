@@ -69,6 +69,9 @@ public final class RegionFeed implements Feed {
   /** See {@link SourceRegion#liveTo}. */
   private volatile long streamedTo;
 
+  /** The position of the receiver's source checkpoint. */
+  private volatile long checkpointedTo;
+
   /** Bytes written to all connections so far. */
   private final LongAdder sentBytes = new LongAdder();
 
@@ -288,7 +291,8 @@ public final class RegionFeed implements Feed {
         now.begunTo(),
         pipe.syncDeletions(),
         pipe.scope().selection(),
-        receiver);
+        receiver,
+        region.completeTo(pipe.number(), checkpointedTo));
   }
 
   /**
@@ -516,7 +520,10 @@ public final class RegionFeed implements Feed {
   private void noteRows(Frame.FromReceiver frame) {
     if (frame instanceof Frame.RowsAccepted accepted && rows.isEmpty()) {
       rows = Optional.of(new RowStream(accepted, connection.version()));
+    } else if (frame instanceof Frame.Welcome welcome) {
+      checkpointedTo = welcome.start();
     } else if (frame instanceof Frame.Checkpointed checkpointed) {
+      checkpointedTo = checkpointed.position();
       UUID receivedBy = receiver;
       onOpener(() -> region.checkpointed(pipe.number(), receivedBy, checkpointed.position()));
     }

@@ -15,6 +15,7 @@ import java.util.UUID;
  * @param deletions whether the pipe sends deletions
  * @param selection the points that the pipe sends
  * @param receiver the receiving cluster; null until it has answered
+ * @param checkpointedTo like the position, according to the receiver's source checkpoint
  */
 public record Shipped(
     long pipeNumber,
@@ -24,7 +25,21 @@ public record Shipped(
     long begunTo,
     boolean deletions,
     PipeSelection selection,
-    UUID receiver) {
+    UUID receiver,
+    long checkpointedTo) {
+  /** Describes a pipe that knows no source checkpoint. */
+  public Shipped(
+      long pipeNumber,
+      String pipe,
+      long position,
+      long passedTo,
+      long begunTo,
+      boolean deletions,
+      PipeSelection selection,
+      UUID receiver) {
+    this(pipeNumber, pipe, position, passedTo, begunTo, deletions, selection, receiver, 0);
+  }
+
   /**
    * Returns whether a region that was dropped at an index is done. The deletion also empties its
    * gaps.

@@ -88,4 +88,23 @@ class BackupHoldTest {
       position = 0;
     }
   }
+
+  @Test
+  void theDeliveriesOfAFormerSelectionWaitForABackupThatBeginsAfterTheChange() {
+    UUID cloud = new UUID(0, 1);
+    Map<UUID, Long> positions = Map.of(REGION, 7L);
+    BackupHold hold = BackupHold.EXPECTED.after(new BackupRounds(cloud, 1, 0), 0, positions);
+    assertThat(hold.formerAt(0)).isEmpty();
+    assertThat(hold.formerAt(1)).isPresent();
+    hold =
+        hold.after(new BackupRounds(cloud, 1, 0), 1, positions)
+            .after(new BackupRounds(cloud, 1, 1), 1, positions);
+    assertThat(hold.former().map(FormerDeliveries::lost)).contains(false);
+    assertThat(hold.after(new BackupRounds(cloud, 2, 2), 1, positions).former()).isEmpty();
+    assertThat(
+            hold.after(new BackupRounds(new UUID(0, 2), 2, 2), 1, positions)
+                .former()
+                .map(FormerDeliveries::lost))
+        .contains(true);
+  }
 }

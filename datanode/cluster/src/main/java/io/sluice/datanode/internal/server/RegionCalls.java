@@ -258,7 +258,10 @@ abstract class RegionCalls implements DataNodeService.Iface, AutoCloseable {
         "Corrupt files",
         () ->
             CorruptFilesRequest.toWire(
-                ask(regionUuid, new CorruptFilesRequest(UUID.fromString(clusterId)))),
+                ask(
+                    regionUuid,
+                    new CorruptFilesRequest(
+                        clusterId.isEmpty() ? null : UUID.fromString(clusterId)))),
         RegionCorruptFilesResp::new);
   }
 

@@ -2,19 +2,29 @@ package io.sluice.datanode.statement.pipe;
 
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.Outcome;
+import io.sluice.common.sync.repair.Repaired;
+import io.sluice.common.time.TimePrecision;
+import io.sluice.common.time.TimeSet;
 import io.sluice.datanode.verify.RegionReport;
 import io.sluice.datanode.verify.RowDifference;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
 
 /**
  * The result of VERIFY SENDERS or REPAIR SENDERS for one pipe, in one line.
  *
+ * @param corrupt what has become of the receiver's corrupt files
  * @param repaired the reports of the repair; empty for VERIFY
  * @param verified the reports of the comparison, which follows the repair
  */
-record ComparisonSummary(List<RegionReport> repaired, List<RegionReport> verified) {
+record ComparisonSummary(
+    List<Repaired> corrupt,
+    List<RegionReport> repaired,
+    List<RegionReport> verified,
+    TimePrecision precision) {
   Outcome outcome(Directive request) {
     if (verified.isEmpty()) {
       return Outcome.of(
@@ -29,11 +39,36 @@ record ComparisonSummary(List<RegionReport> repaired, List<RegionReport> verifie
             + (equal ? "equal" : differences())
             + ": %d rows of %d devices compared"
                 .formatted(total(RegionReport::rows), total(RegionReport::devices));
+    text +=
+        caveats(
+            union(RegionReport::uncompared),
+            union(report -> report.limits().lost()),
+            time -> precision.instant(time).toString());
     long inherited = total(RegionReport::inheritedDevices);
     if (inherited > 0) {
-      text += "; the receiver also has older rows of %d devices".formatted(inherited);
+      text +=
+          "; the receiver also has older rows of %d devices, from before %s, which were not compared"
+              .formatted(inherited, precision.instant(verified.get(0).limits().inheritedBefore()));
     }
+    text +=
+        corrupt.stream()
+            .filter(file -> file.state() != Repaired.State.DONE)
+            .findFirst()
+            .map(file -> "; a corrupt file is " + file.text())
+            .orElse("");
     return Outcome.of(request, equal ? Outcome.State.DONE : Outcome.State.DIFFERENT, text);
+  }
+
+  /** Returns what the reader of a result must know of the times that it does not cover. */
+  static String caveats(TimeSet uncompared, TimeSet lost, LongFunction<String> format) {
+    return (uncompared.isEmpty()
+            ? ""
+            : "; not compared: expired, freed or unselected rows " + uncompared.describe(format))
+        + (lost.isEmpty() ? "" : "; recorded loss: rows " + lost.describe(format));
+  }
+
+  private TimeSet union(Function<RegionReport, TimeSet> times) {
+    return verified.stream().map(times).reduce(TimeSet.EMPTY, TimeSet::union);
   }
 
   private String differences() {

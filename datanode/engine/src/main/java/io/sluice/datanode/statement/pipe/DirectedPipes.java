@@ -8,11 +8,11 @@ import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.Outcome;
 import io.sluice.common.time.TimePrecision;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.pipe.SinkProbe;
 import io.sluice.datanode.pipe.fetch.HistoryUpload;
 import io.sluice.datanode.pipe.fetch.ReceiverHistory;
 import io.sluice.datanode.task.TaskProgress;
-import io.sluice.datanode.verify.RegionReport;
 import io.sluice.sql.expression.Attribute;
 import io.sluice.sql.statement.PipeSinkStatement;
 import io.sluice.sql.statement.PipeStatement;
@@ -114,11 +114,8 @@ public final class DirectedPipes {
 
     if (request.kind() != Directive.Kind.FETCH) {
       verification.awaitConnected(pipe.getName());
-      List<RegionReport> repaired =
-          request.kind() == Directive.Kind.REPAIR
-              ? verification.repairAll(pipe.getName(), progress)
-              : List.of();
-      return new ComparisonSummary(repaired, verification.verifyAll(pipe.getName(), progress))
+      return verification
+          .compare(pipe.getName(), request.kind() == Directive.Kind.REPAIR, progress)
           .outcome(request);
     }
 
@@ -127,11 +124,15 @@ public final class DirectedPipes {
       throw SinkAttributes.refused(
           "No series matches. Use the sender's own paths, without its prefix.");
     }
+    TimeRange freed = upload.freedTimes(request.selection());
     return Outcome.of(
         request,
         Outcome.State.DONE,
         "%d points of %d series stored, %d were present, %d bytes exchanged"
-            .formatted(sent.points(), sent.series(), sent.skippedPoints(), sent.bytes()));
+                .formatted(sent.points(), sent.series(), sent.skippedPoints(), sent.bytes())
+            + (freed.empty()
+                ? ""
+                : "; the sender has already freed points " + precision().describe(freed)));
   }
 
   /** Reads the pipe from the metadata, because its owner may just have withdrawn the permission. */

@@ -80,7 +80,7 @@ final class PipeQuarantine {
       part.dropped() ? "DROPPED" : part.series().held() ? "HELD" : "REJOINING",
       ShownTime.of(part.series().sinceMs(), base.zone()),
       part.series().sinceIndex(),
-      points ? base.shown(part.times().first()) : null,
+      points && part.times().first() > Long.MIN_VALUE ? base.shown(part.times().first()) : null,
       points ? base.shown(part.times().last()) : null,
       part.series().reason()
     };

@@ -12,10 +12,12 @@ import io.sluice.common.rpc.PipeStatus;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.repair.CorruptFile;
+import io.sluice.common.sync.repair.Repaired;
 import io.sluice.common.thread.Backoff;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.time.TimeSet;
 import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.routing.RegionAccess;
@@ -86,7 +88,11 @@ public final class PipeVerification {
     ResultTable corrupt = table();
     for (PipeDetail detail : regions(pipe)) {
       for (CorruptFileRepair.Outcome outcome :
-          on(pipe, detail, task, verifier.corruptFileRepair(force)::repair)) {
+          on(
+              pipe,
+              detail,
+              task,
+              verifier.corruptFileRepair(force, pipe.getPipe().isSyncDeletions())::repair)) {
         corrupt.row(corruptRow(detail, outcome, regions.timeBase(zone)));
       }
     }
@@ -111,19 +117,32 @@ public final class PipeVerification {
             .anyMatch(detail -> detail.isSetFeed() && !detail.getFeed().isConnected()));
   }
 
-  /** Runs VERIFY PIPE, and returns the report of each region. */
-  List<RegionReport> verifyAll(String name, TaskProgress task) throws StatusException {
-    return List.copyOf(reports(name, task, ownRows(name, verifier::verify)).values());
-  }
-
-  /** Repairs the receiver's corrupt files if it has any, and otherwise sends what differs. */
-  List<RegionReport> repairAll(String name, TaskProgress task) throws StatusException {
-    boolean corrupt =
-        reports(name, task, verifier.corruptFileRepair(false)::repair).values().stream()
-            .anyMatch(outcomes -> !outcomes.isEmpty());
-    return corrupt
-        ? List.of()
-        : List.copyOf(reports(name, task, ownRows(name, verifier::repair)).values());
+  /**
+   * Runs VERIFY PIPE for a receiver's request.
+   *
+   * @param repair whether to first repair the receiver's corrupt files or, if it has none, to send
+   *     what differs
+   */
+  ComparisonSummary compare(String name, boolean repair, TaskProgress task) throws StatusException {
+    // Only the last region's answer for a file is final.
+    Map<CorruptFile, Repaired> corrupt = new LinkedHashMap<>();
+    if (repair) {
+      reports(
+              name,
+              task,
+              verifier.corruptFileRepair(false, running(name).getPipe().isSyncDeletions())::repair)
+          .values()
+          .forEach(outcomes -> outcomes.forEach(one -> corrupt.put(one.file(), one.repaired())));
+    }
+    List<RegionReport> repaired =
+        repair && corrupt.isEmpty()
+            ? List.copyOf(reports(name, task, ownRows(name, verifier::repair)).values())
+            : List.of();
+    return new ComparisonSummary(
+        List.copyOf(corrupt.values()),
+        repaired,
+        List.copyOf(reports(name, task, ownRows(name, verifier::verify)).values()),
+        regions.precision());
   }
 
   /**
@@ -314,7 +333,8 @@ public final class PipeVerification {
     if (report.corruptFiles() > 0) {
       text.append("; the receiver has ")
           .append(report.corruptFiles())
-          .append(" corrupt file(s), whose rows count as missing: REPAIR PIPE brings them back");
+          .append(
+              " corrupt file(s), whose rows count as missing: REPAIR PIPE brings them back if this node still has them");
     }
     if (report.unsettled() > 0) {
       text.append("; ")
@@ -328,6 +348,15 @@ public final class PipeVerification {
           .append(report.ttlVaries() ? ", except on devices with a longer TTL" : "");
     }
     text.append(receiverExpiry(report, base));
+    TimeSet others =
+        report
+            .uncompared()
+            .minus(
+                TimeSet.of(
+                    TimeRange.before(
+                        Math.max(
+                            report.firstShownTime(), report.receiverExpiry().firstShownTime()))));
+    text.append(ComparisonSummary.caveats(others, report.limits().lost(), base::shown));
     if (!report.exact()) {
       text.append("; so much differs that not all of it was compared row by row");
     }

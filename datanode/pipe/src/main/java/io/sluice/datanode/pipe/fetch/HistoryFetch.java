@@ -110,7 +110,7 @@ public final class HistoryFetch implements ReceiverHistory {
   private static StatusException conflict(StoredSeries series, String cause) {
     return new StatusException(
         StatusCode.PIPE_ERROR,
-        "Cannot fetch %s because %s. Nothing was fetched. Delete the series at one end."
+        "Cannot fetch %s because %s. Nothing was fetched. Widen the series, or export and delete it at one end."
             .formatted(series.path(), cause));
   }
 

@@ -1,5 +1,6 @@
 package io.sluice.datanode.pipe.fetch;
 
+import io.sluice.common.feature.Feature;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.PathPrefix;
@@ -7,12 +8,14 @@ import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.sync.StoredSeries;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.time.TimeSet;
 import io.sluice.datanode.pipe.incoming.CatalogHistory;
 import io.sluice.datanode.pipe.incoming.PointPage;
 import io.sluice.datanode.request.SeriesRequest;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.datanode.task.TaskProgress;
+import io.sluice.datanode.verify.FreedTimes;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.sync.sender.SyncSender;
@@ -38,7 +41,10 @@ public final class HistoryUpload {
     this.regions = regions;
   }
 
-  /** Sends the unexpired points of a selection, whether or not the pipe selects them. */
+  /**
+   * Sends the stored points of a selection, even if they have expired or the pipe does not select
+   * them.
+   */
   public ReceiverHistory.Fetched upload(
       long pipeNumber, PipeSelection selection, TaskProgress progress) throws StatusException {
     try (ReceiverQuestions receiver = sender.compare(pipeNumber, List::of)) {
@@ -52,6 +58,19 @@ public final class HistoryUpload {
       throw new StatusException(
           StatusCode.PIPE_ERROR, "cannot send the points to the receiver: " + e.getMessage(), e);
     }
+  }
+
+  /** Returns the times of a selection of which files have been freed. */
+  public TimeRange freedTimes(PipeSelection selection) throws StatusException {
+    TimeSet freed = TimeSet.EMPTY;
+    if (regions.features().supports(Feature.DELETION_EFFECTS)) {
+      for (String database : regions.databasesOf(selection.patterns())) {
+        for (RegionAccess region : regions.regions(database)) {
+          freed = freed.union(FreedTimes.of(region));
+        }
+      }
+    }
+    return freed.intersect(selection.times()).span();
   }
 
   private final class Transfer {
@@ -76,8 +95,7 @@ public final class HistoryUpload {
           StoredSeries local = info.stored();
           // The request also finds series by alias, which a selection does not match.
           if (selection.patterns().stream().anyMatch(pattern -> pattern.matches(local.path()))) {
-            var unexpired = new TimeRange(regions.firstShownTime(local.device()), Long.MAX_VALUE);
-            send(database, region, local, selection.times().intersect(unexpired));
+            send(database, region.withExpiredPoints(), local, selection.times());
             series++;
           }
         }

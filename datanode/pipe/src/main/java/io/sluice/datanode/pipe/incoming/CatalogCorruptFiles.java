@@ -1,5 +1,6 @@
 package io.sluice.datanode.pipe.incoming;
 
+import io.sluice.common.feature.Feature;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.Source;
@@ -81,8 +82,19 @@ final class CatalogCorruptFiles implements CorruptFiles {
 
   @Override
   public Repaired repair(
-      String database, CorruptFile file, Source source, Path rows, long sentFromMs, boolean again)
+      String database,
+      CorruptFile file,
+      Source source,
+      Path rows,
+      long sentFromMs,
+      boolean force,
+      boolean again)
       throws TargetUnavailableException {
+    // An older leader would discard the readable points that the sender lacks.
+    if (sentFromMs > file.times().first()
+        && !regions.features().supports(Feature.REMOVAL_RECORDS)) {
+      return Repaired.not(regions.features().rejection(Feature.REMOVAL_RECORDS));
+    }
     String name = rows == null ? null : stagedName(file, source);
     try {
       for (RegionAccess region : regions.regions(database)) {
@@ -97,7 +109,8 @@ final class CatalogCorruptFiles implements CorruptFiles {
                       file.crc32c(),
                       source,
                       name,
-                      scale.toFine(new TimeRange(sentFromMs, Long.MAX_VALUE)).first())));
+                      scale.toFine(new TimeRange(sentFromMs, Long.MAX_VALUE)).first(),
+                      force)));
         }
       }
     } catch (StatusException e) {

@@ -116,11 +116,12 @@ final class DeletionScope {
   }
 
   /**
-   * Returns whether files that follow the deletion were removed to free space. A drop does not
-   * record where its files began, so any of them may have had points of the history.
+   * Returns whether files that follow the deletion were removed to free space, or lost. A drop does
+   * not record where its files began, so any of them may have had points of the history.
    */
   private boolean hasDroppedFiles(long deletionIndex) {
-    return region.image().unsentDrops().stream().anyMatch(drop -> drop.last() > deletionIndex);
+    return region.image().unsentDrops().stream().anyMatch(drop -> drop.last() > deletionIndex)
+        || region.image().removals().ownLosses().anyMatch(loss -> loss.last() > deletionIndex);
   }
 
   /** Narrows a range until it contains no stored point before or after the selected times. */

@@ -11,6 +11,7 @@ import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.WallClock;
+import io.sluice.datanode.pipe.plan.PassedRanges;
 import io.sluice.datanode.pipe.plan.Plan;
 import io.sluice.datanode.pipe.plan.Planner;
 import io.sluice.datanode.pipe.plan.RegionFacts;
@@ -20,9 +21,13 @@ import io.sluice.storage.read.RegionReader;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.Delivery;
+import io.sluice.storage.region.FreedRange;
+import io.sluice.storage.region.Loss;
 import io.sluice.storage.region.MemoryRows;
 import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.RegionView;
+import io.sluice.storage.region.Removals;
+import io.sluice.storage.region.compact.FreedRanges;
 import io.sluice.storage.region.defer.Deferral;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.RegionImage;
@@ -235,7 +240,25 @@ public final class RegionSource implements SourceRegion {
         image,
         baseline,
         baselines.skippedBeforeMs(baseline, region),
+        freed(image, index, wanted),
         features);
+  }
+
+  /**
+   * What an earlier version has freed is in a file, which is read only at the start of a session.
+   */
+  private List<FreedRange> freed(RegionImage image, long index, Wanted wanted) throws IOException {
+    if (!image.removals().freed().isEmpty() || index > wanted.deliveredTo()) {
+      return image.removals().freed();
+    }
+    boolean alwaysSelected =
+        wanted.scope().formerSelections().stream()
+            .allMatch(former -> former.overlapsDatabase(database()));
+    return FreedRanges.unrecorded(
+        image,
+        region.expiredPoints(),
+        region.lastExpiredIndex(),
+        alwaysSelected ? List.of(wanted.pipeNumber()) : List.of());
   }
 
   private void passed(
@@ -252,6 +275,15 @@ public final class RegionSource implements SourceRegion {
       throws IOException, StatusException {
     if (plan instanceof Plan.Log log) {
       propose(new LogEntry.ChangeDeferrals(pipeNumber, log.change()));
+    } else if (plan instanceof Plan.RecordLoss found) {
+      Loss loss = found.loss().foundAt(WallClock.SYSTEM.nowMs());
+      propose(new LogEntry.RecordRemovals(Removals.of(loss)));
+      LOG.error(
+          "pipe {} of {}: {}, {}",
+          pipeNumber,
+          database(),
+          loss.cause().text(),
+          precision.describe(loss.times()));
     } else if (plan instanceof Plan.CutSlice cut) {
       propose(
           new LogEntry.ChangeDeferrals(
@@ -310,6 +342,7 @@ public final class RegionSource implements SourceRegion {
     if (Planner.hasPassedEcho(region.image(), pipeNumber, receiver, completeTo)) {
       region.propose(new LogEntry.SetDelivery(pipeNumber, new Delivery(receiver, completeTo)));
     }
+    PassedRanges.atCheckpoint(region.image(), pipeNumber, completeTo).ifPresent(region::propose);
   }
 
   @Override
@@ -377,6 +410,10 @@ public final class RegionSource implements SourceRegion {
       return;
     }
     try {
+      Optional<LogEntry> passed = PassedRanges.atDrop(region.image(), pipeNumber);
+      if (features.test(Feature.REMOVAL_RECORDS) && passed.isPresent()) {
+        propose(passed.get());
+      }
       propose(new LogEntry.ForgetPipe(pipeNumber));
     } catch (IOException e) {
       // The region's next leader is told of the drop too; until then the entries do no harm.

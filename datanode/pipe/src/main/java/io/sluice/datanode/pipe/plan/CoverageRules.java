@@ -45,7 +45,8 @@ public final class CoverageRules {
 
   /** See {@link Coverage#basis}. The log index at which files were dropped is not recorded. */
   private static long basis(Outlook outlook) {
-    if (outlook.image.unsentDrops().stream().anyMatch(drop -> drop.bytes() > 0)) {
+    if (outlook.image.unsentDrops().stream().anyMatch(drop -> drop.bytes() > 0)
+        || outlook.image.removals().ownLosses().findAny().isPresent()) {
       return Long.MAX_VALUE;
     }
     return Math.min(outlook.image.lastDeletion(), unreportedUpTo(outlook));

@@ -6,6 +6,7 @@ import io.sluice.storage.point.ExactConversion;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.DeletionAt;
+import io.sluice.storage.region.Loss;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.TypeChange;
@@ -28,6 +29,9 @@ public sealed interface Plan {
 
   /** Log this change, and plan again. */
   record Log(Deferral change) implements Plan {}
+
+  /** Date this loss, log it, and plan again. */
+  record RecordLoss(Loss loss) implements Plan {}
 
   /** Find where the slice ends if it has about this many points, log it, and plan again. */
   record CutSlice(Gap gap, Slice slice, Omissions omissions, int points) implements Plan {}

@@ -19,6 +19,7 @@ import java.util.stream.LongStream;
  * The first rule that applies wins:
  *
  * <ol>
+ *   <li>Record a loss if the receiver needs freed points ({@link LossRules}).
  *   <li>Log what the gaps need: a new gap, a rewind or the next slice ({@link GapRules}).
  *   <li>Pass a range that gaps have taken completely.
  *   <li>Stream the rows that come next.
@@ -93,7 +94,8 @@ public final class Planner {
   }
 
   private Plan next() {
-    Optional<Plan> preparation = gaps.next();
+    Optional<Plan> preparation =
+        new LossRules(outlook).next().<Plan>map(Plan.RecordLoss::new).or(gaps::next);
     if (preparation.isPresent()) {
       return preparation.get();
     }

@@ -7,6 +7,7 @@ import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.region.Baseline;
+import io.sluice.storage.region.FreedRange;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.image.RegionImage;
@@ -26,6 +27,7 @@ import java.util.function.Predicate;
  * @param unsentPoints the points in memory after the pipe's position
  * @param newestTime the latest timestamp in the open range, or Long.MIN_VALUE
  * @param expiredBefore the pipe skips the history of its baseline before this timestamp
+ * @param freed what the region can no longer send
  * @param features accepts those that the cluster supports
  */
 public record RegionFacts(
@@ -40,6 +42,7 @@ public record RegionFacts(
     RegionImage image,
     Baseline baseline,
     long expiredBefore,
+    List<FreedRange> freed,
     Predicate<Feature> features) {
 
   /**

@@ -74,12 +74,13 @@ final class DirectPipe {
     }
   }
 
-  /** Sends everything, or only passes the backlog and leaves it as a gap. */
-  void send(Definition pipe, boolean leavesGap) throws IOException {
+  /** Sends everything, or only passes the backlog and leaves it as a gap. Returns the position. */
+  long send(Definition pipe, boolean leavesGap) throws IOException {
     try (DirectSession session = connect()) {
       var feed = new Feed(pipe, session);
       feed.shakeHands();
       feed.run(leavesGap);
+      return feed.position;
     }
   }
 

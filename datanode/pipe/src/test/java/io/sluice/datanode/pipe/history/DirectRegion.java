@@ -1,6 +1,8 @@
 package io.sluice.datanode.pipe.history;
 
 import io.sluice.common.feature.Feature;
+import io.sluice.common.file.DurableFiles;
+import io.sluice.common.file.FlippedBit;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.status.StatusException;
@@ -25,6 +27,7 @@ import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.ReplicaState;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.WriteId;
+import io.sluice.storage.region.compact.FreedRanges;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.manifest.ManifestIdentity;
@@ -32,8 +35,11 @@ import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.region.store.MemoryBudget;
 import io.sluice.storage.region.store.MissingFiles;
 import io.sluice.storage.region.store.RegionStore;
+import io.sluice.storage.repeat.RemovalSurvey;
 import io.sluice.storage.tsfile.cut.ChunkCutter;
 import io.sluice.storage.tsfile.merge.TsFileMerger;
+import io.sluice.storage.tsfile.read.BlockChecksums;
+import io.sluice.storage.tsfile.read.FileKey;
 import io.sluice.storage.tsfile.read.ReadCacheOptions;
 import io.sluice.storage.tsfile.read.SealedFileReader;
 import io.sluice.storage.tsfile.write.SealOptions;
@@ -76,6 +82,7 @@ final class DirectRegion implements LocalRegion {
   private final String database;
   private final Executor soon;
   private final List<Runnable> listeners = new ArrayList<>();
+  private final List<SealedFile> corrupt = new ArrayList<>();
   private boolean sealing;
   private final List<LogEntry> log = new ArrayList<>();
   private RegionStore store;
@@ -117,6 +124,7 @@ final class DirectRegion implements LocalRegion {
 
   void backUp() throws IOException {
     backedUpTo = log.size();
+    DurableFiles.deleteTree(home.resolve("backup"));
     copy(store.folder().root(), home.resolve("backup"));
   }
 
@@ -139,9 +147,27 @@ final class DirectRegion implements LocalRegion {
   /** Leaves one file of each route, without deleted or overwritten points. */
   void mergeAll() {
     seal();
-    apply(new LogEntry.Compact(-1, durableIndex(), true));
-    image().files().forEach(file -> apply(new LogEntry.RemoveDeleted(file.end())));
+    order(new LogEntry.Compact(-1, durableIndex(), true), List.of());
+    image().files().forEach(file -> order(new LogEntry.RemoveDeleted(file.end()), List.of()));
     seal();
+  }
+
+  /** Logs a merge or a removal as a leader does. */
+  void order(LogEntry.FileOrder order, List<FreedRanges.Pipe> pipes) {
+    try {
+      RemovalSurvey.before(order, store, pipes, corrupt::contains).ifPresent(this::apply);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    apply(order);
+  }
+
+  /** Flips a bit of a file that has block checksums, and lets the scrubber find it. */
+  void damage(SealedFile file, long offset) throws IOException {
+    BlockChecksums.create(new FileKey(file.path(), file.lengthBytes(), file.crc32c()));
+    FlippedBit.at(file.path(), offset);
+    files.forget(file.path());
+    corrupt.add(file);
   }
 
   /** Returns the values of all series by their timestamps, which must differ. */
@@ -320,12 +346,13 @@ final class DirectRegion implements LocalRegion {
 
   @Override
   public List<SealedFile> corrupt() {
-    throw new UnsupportedOperationException();
+    return List.copyOf(corrupt);
   }
 
   @Override
-  public Path replaceCorrupt(SealedFile corrupt, Optional<SealedFile> made) {
-    throw new UnsupportedOperationException();
+  public Path replaceCorrupt(SealedFile file, Optional<SealedFile> made) throws IOException {
+    corrupt.remove(file);
+    return store.replaceCorrupt(file, made, files::forget);
   }
 
   @Override

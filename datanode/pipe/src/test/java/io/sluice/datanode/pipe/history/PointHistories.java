@@ -155,7 +155,7 @@ final class PointHistories implements AutoCloseable {
       case MERGE -> {
         edge.mergeAll();
         cloud.mergeAll();
-        each(PointModel::mergeAtCloud);
+
         mixed = true;
       }
       case REPAIR -> {

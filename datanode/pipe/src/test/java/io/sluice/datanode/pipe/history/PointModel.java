@@ -27,9 +27,8 @@ final class PointModel {
    *
    * @param seen every value that it has had
    * @param edited whether a client made the last change
-   * @param merged whether a merge has removed the value that the client replaced
    */
-  private record Cloud(long value, Set<Long> seen, boolean edited, boolean merged) {}
+  private record Cloud(long value, Set<Long> seen, boolean edited) {}
 
   /**
    * The circumstances of one transfer.
@@ -40,7 +39,7 @@ final class PointModel {
   record Transfer(boolean selected, boolean deletions, boolean finished, boolean mixed) {}
 
   private Edge edge = new Edge(NONE, Set.of(), false);
-  private Cloud cloud = new Cloud(NONE, Set.of(NONE), false, false);
+  private Cloud cloud = new Cloud(NONE, Set.of(NONE), false);
   private Edge edgeBackup = edge;
   private Cloud cloudBackup = cloud;
   private boolean edgeRestored;
@@ -71,11 +70,7 @@ final class PointModel {
   }
 
   void edit(long value) {
-    cloud = new Cloud(value, with(cloud.seen, value), true, cloud.edited && cloud.merged);
-  }
-
-  void mergeAtCloud() {
-    cloud = new Cloud(cloud.value, cloud.seen, cloud.edited, true);
+    cloud = new Cloud(value, with(cloud.seen, value), true);
   }
 
   void repair() {
@@ -124,7 +119,7 @@ final class PointModel {
     if (repairing || !changedSince || (!arrived && !replaced.contains(edge.value))) {
       return List.of(edge.value);
     }
-    boolean hasCopy = cloud.edited && !cloud.merged && Collections.max(cloud.seen) == edge.value;
+    boolean hasCopy = cloud.edited && Collections.max(cloud.seen) == edge.value;
     boolean uncovered = strayDeletion && (edgeRestored || (cloud.value != NONE && !hasCopy));
     boolean recognized =
         arrived && (hasCopy || isRecorded(transfer)) && !uncovered && repairedAgain != edge.value;
@@ -163,7 +158,7 @@ final class PointModel {
   void observe(long value) {
     repairing = false;
     if (value != cloud.value) {
-      cloud = new Cloud(value, with(cloud.seen, value), false, false);
+      cloud = new Cloud(value, with(cloud.seen, value), false);
     }
   }
 

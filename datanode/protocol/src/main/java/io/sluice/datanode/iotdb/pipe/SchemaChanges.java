@@ -178,7 +178,7 @@ final class SchemaChanges {
     if (present.spec().type() != wanted.spec().type()) {
       throw new StatusException(
           StatusCode.METADATA_ERROR,
-          "%s is %s here and %s at the sender. Delete the series here, or exclude it from the pipe."
+          "%s is %s here and %s at the sender. Export and delete the series here, or exclude it from the pipe."
               .formatted(path, present.spec().type(), wanted.spec().type()));
     }
     SeriesProperties properties = wanted.properties();

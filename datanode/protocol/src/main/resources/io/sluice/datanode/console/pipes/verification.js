@@ -58,7 +58,15 @@ function verdict(pipe, rows) {
     return notice("warn", "Nothing was compared, because the pipe selects no database.");
   }
   const isEqual = rows.every((row) => !row.Device && row.Note?.startsWith("equal"));
-  return isEqual ? notice("ok", "Both ends have the same data.") : differences(pipe);
+  if (!isEqual) {
+    return differences(pipe);
+  }
+  if (rows.some((row) => row.Note?.includes("recorded loss"))) {
+    return notice("warn", "The compared rows are equal, but the pipe has recorded a loss.");
+  }
+  return rows.some((row) => row.Note?.includes("not compared"))
+    ? notice("ok", "Both ends have the same data in the times that were compared.")
+    : notice("ok", "Both ends have the same data.");
 }
 
 /** @param {string} pipe */

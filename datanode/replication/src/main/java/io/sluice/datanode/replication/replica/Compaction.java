@@ -13,6 +13,7 @@ import io.sluice.storage.tsfile.merge.SealedFileMerger;
 import io.sluice.storage.tsfile.read.CorruptFileException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -171,7 +172,8 @@ public final class Compaction {
     try {
       if (store.image().orders().pending().isEmpty() || store.mergesStalled().isPresent()) {
         long settledIndex = Math.min(leader.slowestCommit(), store.durable().index());
-        proposed = planner.next(store, settledIndex).map(this::propose).orElse(proposed);
+        List<LogEntry> entries = planner.next(store, settledIndex);
+        proposed = entries.isEmpty() ? proposed : propose(entries);
       }
     } finally {
       proposed.whenComplete(
@@ -184,14 +186,21 @@ public final class Compaction {
     }
   }
 
-  /** An idle region seals the order, because it would otherwise keep the log from being purged. */
-  private CompletableFuture<ApplyResult> propose(LogEntry.FileOrder order) {
+  /**
+   * Stops at the first failure. An idle region seals the entries, because they would otherwise keep
+   * the log from being purged.
+   */
+  private CompletableFuture<ApplyResult> propose(List<LogEntry> entries) {
     return leader
-        .propose(order)
+        .propose(entries.get(0))
         .thenCompose(
-            result ->
-                result instanceof ApplyResult.Applied && !store.unsealed().data()
-                    ? leader.propose(new LogEntry.Seal())
-                    : CompletableFuture.completedFuture(result));
+            result -> {
+              if (result instanceof ApplyResult.Applied && entries.size() > 1) {
+                return propose(entries.subList(1, entries.size()));
+              }
+              return result instanceof ApplyResult.Applied && !store.unsealed().data()
+                  ? leader.propose(new LogEntry.Seal())
+                  : CompletableFuture.completedFuture(result);
+            });
   }
 }

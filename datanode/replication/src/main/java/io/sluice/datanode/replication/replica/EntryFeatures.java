@@ -68,6 +68,9 @@ public final class EntryFeatures {
               || deferrals.change() instanceof Deferral.Divide;
       return unless(divides ? Feature.DIVISIBLE_BACKLOGS : Feature.DEFERRED_BACKLOGS, cluster);
     }
+    if (entry instanceof LogEntry.RecordRemovals) {
+      return unless(Feature.REMOVAL_RECORDS, cluster);
+    }
     if (entry instanceof LogEntry.SetBaseline) {
       return unless(Feature.REPLICATED_BASELINES, cluster);
     }

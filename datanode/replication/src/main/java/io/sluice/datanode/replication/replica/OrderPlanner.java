@@ -1,6 +1,7 @@
 package io.sluice.datanode.replication.replica;
 
 import io.sluice.common.feature.Feature;
+import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.WallClock;
 import io.sluice.storage.point.SeriesKey;
@@ -11,12 +12,14 @@ import io.sluice.storage.region.compact.DeletionPlan;
 import io.sluice.storage.region.compact.DeviceExpiry;
 import io.sluice.storage.region.compact.DeviceExpiryPlan;
 import io.sluice.storage.region.compact.ExpiryPlan;
+import io.sluice.storage.region.compact.FreedRanges;
 import io.sluice.storage.region.compact.PipeFloor;
 import io.sluice.storage.region.compact.UnsentDropPlan;
 import io.sluice.storage.region.core.FileLayout;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.store.RegionStore;
+import io.sluice.storage.repeat.RemovalSurvey;
 import io.sluice.storage.tsfile.cut.ChunkCutter;
 import io.sluice.storage.tsfile.cut.DeletedShare;
 import io.sluice.storage.tsfile.cut.TsFileCutter;
@@ -30,6 +33,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -77,11 +82,33 @@ final class OrderPlanner {
   }
 
   /**
-   * Returns the next order. Removals come first, because they need no disk space.
+   * Returns the entries to log next: an order, and before it what the region must remember of the
+   * points that it removes.
    *
    * @param settledIndex a loaded file above it may still be asked for by another replica
    */
-  Optional<LogEntry.FileOrder> next(RegionStore store, long settledIndex) throws IOException {
+  List<LogEntry> next(RegionStore store, long settledIndex) throws IOException {
+    List<FreedRanges.Pipe> pipes = tools.floors().pipesOf(id);
+    Optional<LogEntry.FileOrder> order = nextOrder(store, settledIndex);
+    if (order.isEmpty() || !tools.features().get().supports(Feature.REMOVAL_RECORDS)) {
+      return List.copyOf(order.stream().toList());
+    }
+    Optional<LogEntry> removals =
+        RemovalSurvey.before(order.get(), store, pipes, this::isUnreadable);
+    // A pipe may have been created or altered while the survey was reading.
+    return selectionsOf(pipes).equals(selectionsOf(tools.floors().pipesOf(id)))
+        ? Stream.concat(removals.stream(), order.stream()).toList()
+        : List.of();
+  }
+
+  private static Map<Long, PipeSelection> selectionsOf(List<FreedRanges.Pipe> pipes) {
+    return pipes.stream()
+        .collect(Collectors.toMap(FreedRanges.Pipe::number, FreedRanges.Pipe::selection));
+  }
+
+  /** Removals come first, because they need no disk space. */
+  private Optional<LogEntry.FileOrder> nextOrder(RegionStore store, long settledIndex)
+      throws IOException {
     RegionImage planned = store.layout().planned();
     Optional<DeviceExpiry> expiry = expiry(store);
     long beforeMs = expiry.map(one -> one.firstTime(planned)).orElse(Long.MIN_VALUE);

@@ -1,0 +1,118 @@
+package io.sluice.datanode.pipe.plan;
+
+import io.sluice.common.feature.Feature;
+import io.sluice.common.time.TimeRange;
+import io.sluice.storage.region.FreedRange;
+import io.sluice.storage.region.Loss;
+import io.sluice.storage.region.Removals;
+import io.sluice.storage.region.defer.Gap;
+import io.sluice.sync.sender.port.Wanted;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether a receiver needs points that the region has freed (ADR 102).
+ *
+ * <p>A pipe passes a freed range like an empty one. The invariant is that it never does so for a
+ * receiver that lacks the range without a {@link Loss} in the log. It holds because the leader
+ * records each {@link FreedRange} before the order that frees it, and because these rules precede
+ * all others.
+ *
+ * <p>A receiver lacks a range in two cases. It has <em>gone back</em> behind a range that this pipe
+ * had delivered, as after a restore. Or this pipe <em>succeeds</em> another one, and the range lies
+ * beyond what that had delivered. History that had expired before a receiver's first pipe is no
+ * loss.
+ */
+final class LossRules {
+  private final Outlook outlook;
+  private final Wanted wanted;
+  private final Removals removals;
+
+  LossRules(Outlook outlook) {
+    this.outlook = outlook;
+    this.wanted = outlook.wanted;
+    this.removals = outlook.image.removals();
+  }
+
+  /** Returns a loss that is not recorded yet, without its date. */
+  Optional<Loss> next() {
+    // IoTDB does not say what it has.
+    if (wanted.deliveredTo() == Long.MAX_VALUE
+        || !outlook.facts.features().test(Feature.REMOVAL_RECORDS)) {
+      return Optional.empty();
+    }
+    TimeRange selected = wanted.scope().selection().times();
+    return Stream.concat(outlook.facts.freed().stream(), skippedHistory())
+        .filter(
+            range ->
+                (range.pipes().contains(wanted.pipeNumber()) && hasGoneBack(range))
+                    || wasNeverDelivered(range))
+        .map(
+            range ->
+                new Loss(
+                    Loss.Cause.FREED,
+                    wanted.pipeNumber(),
+                    range.after(),
+                    range.last(),
+                    range.times().intersect(selected),
+                    0))
+        .filter(loss -> !loss.times().empty() && !removals.has(loss))
+        .reduce(Loss::joinedWith);
+  }
+
+  private boolean hasGoneBack(FreedRange range) {
+    long deliveredTo = Math.max(outlook.position, wanted.deliveredTo());
+    // Only the position shows that one of several receiving regions has lost data. But it also
+    // goes back after a restore of the sender, lags until the next checkpoint, and starts anew with
+    // each pipe.
+    boolean inherited = wanted.pipeNumber() > 1 && deliveredTo <= outlook.facts.baseline().index();
+    long has =
+        range.checkpointed() && wanted.lostAfter() == 0 && !inherited
+            ? outlook.position
+            : deliveredTo;
+    return has < Math.min(range.last(), outlook.image.lastDataIndex())
+        || outlook.deferrals.gaps().stream().anyMatch(gap -> owes(gap, range, deliveredTo));
+  }
+
+  private static boolean owes(Gap gap, FreedRange range, long position) {
+    return range.after() < gap.upTo()
+        && !gap.history()
+        && !gap.isFinishedAt(position)
+        && gap.series().times().overlaps(range.times())
+        && Math.max(gap.doneTo(position), gap.repeatedTo()) < Math.min(range.last(), gap.upTo());
+  }
+
+  private boolean wasNeverDelivered(FreedRange range) {
+    return succeedsAnotherPipe()
+        && (wanted.deliveredTo() < Math.min(range.last(), outlook.facts.baseline().lastDataIndex())
+            || removals.passed().stream()
+                .anyMatch(one -> one.affects(range, wanted.deliveredTo())));
+  }
+
+  private boolean succeedsAnotherPipe() {
+    return outlook.position == 0 && wanted.deliveredTo() > 0 && wanted.pipeNumber() > 1;
+  }
+
+  /**
+   * A pipe skips the points that had expired at its creation, although their files may still exist.
+   */
+  private Stream<FreedRange> skippedHistory() {
+    TimeRange expired = TimeRange.before(outlook.facts.expiredBefore());
+    return succeedsAnotherPipe()
+        ? outlook
+            .filesAfter(0)
+            .filter(
+                file ->
+                    file.end() <= outlook.facts.baseline().certainIndex() && outlook.sends(file))
+            .map(
+                file ->
+                    new FreedRange(
+                        file.start(),
+                        file.end(),
+                        file.times().intersect(expired),
+                        List.of(),
+                        false))
+        : Stream.empty();
+  }
+}
