@@ -136,6 +136,10 @@ public final class Compaction {
   private void workOnce() {
     try {
 
+      // The files of an order must stay until the log says what it removes.
+      if (proposing.get() || begin(planner.amendment(store))) {
+        return;
+      }
       if (tools.clock().nowMs() >= retryAtMs) {
         store.retryFailedMerges();
       }
@@ -144,8 +148,9 @@ public final class Compaction {
         LOG.debug("Region {}: {} files", id, store.durable().files().size());
       }
       setFailure(store.mergesStalled().orElse(null), null);
-      if (leader.leads() && proposing.compareAndSet(false, true)) {
-        order();
+      if (leader.leads()
+          && (store.image().orders().pending().isEmpty() || store.mergesStalled().isPresent())) {
+        begin(planner.next(store, Math.min(leader.slowestCommit(), store.durable().index())));
       }
     } catch (SealedFileMerger.CalledOffException e) {
       LOG.debug("Region {}: is closing", id, e);
@@ -167,23 +172,21 @@ public final class Compaction {
     failure = reason;
   }
 
-  private void order() throws IOException {
-    CompletableFuture<ApplyResult> proposed = CompletableFuture.completedFuture(null);
-    try {
-      if (store.image().orders().pending().isEmpty() || store.mergesStalled().isPresent()) {
-        long settledIndex = Math.min(leader.slowestCommit(), store.durable().index());
-        List<LogEntry> entries = planner.next(store, settledIndex);
-        proposed = entries.isEmpty() ? proposed : propose(entries);
-      }
-    } finally {
-      proposed.whenComplete(
-          (result, thrown) -> {
-            proposing.set(false);
-            if (result instanceof ApplyResult.Applied) {
-              look();
-            }
-          });
+  /** Proposes entries, and returns whether there are any. */
+  private boolean begin(List<LogEntry> entries) {
+    if (entries.isEmpty()) {
+      return false;
     }
+    CompletableFuture<ApplyResult> proposed = propose(entries);
+    proposing.set(true);
+    proposed.whenComplete(
+        (result, thrown) -> {
+          proposing.set(false);
+          if (result instanceof ApplyResult.Applied) {
+            look();
+          }
+        });
+    return true;
   }
 
   /**

@@ -49,6 +49,11 @@ final class OrderPlanner {
 
   private final DeletionPlan deletedPoints = new DeletionPlan(OrderPlanner::deletedShare);
 
+  /** The order that was planned last; null once it has been amended. */
+  private Surveyed surveyed;
+
+  private record Surveyed(LogEntry.FileOrder order, long lastDeletion) {}
+
   OrderPlanner(UUID id, Compaction.Tools tools) {
     this.id = id;
     this.tools = tools;
@@ -93,12 +98,27 @@ final class OrderPlanner {
     if (order.isEmpty() || !tools.features().get().supports(Feature.REMOVAL_RECORDS)) {
       return List.copyOf(order.stream().toList());
     }
+    surveyed = new Surveyed(order.get(), store.image().lastDeletion());
     Optional<LogEntry> removals =
         RemovalSurvey.before(order.get(), store, pipes, this::isUnreadable);
     // A pipe may have been created or altered while the survey was reading.
     return selectionsOf(pipes).equals(selectionsOf(tools.floors().pipesOf(id)))
         ? Stream.concat(removals.stream(), order.stream()).toList()
         : List.of();
+  }
+
+  /**
+   * Returns what to log before the last order is executed. It also applies the deletions that were
+   * logged during its survey.
+   */
+  List<LogEntry> amendment(RegionStore store) throws IOException {
+    Surveyed last = surveyed;
+    surveyed = null;
+    return last == null || last.lastDeletion == store.image().lastDeletion() || !store.mergeWaits()
+        ? List.of()
+        : RemovalSurvey.before(last.order, store, tools.floors().pipesOf(id), this::isUnreadable)
+            .stream()
+            .toList();
   }
 
   private static Map<Long, PipeSelection> selectionsOf(List<FreedRanges.Pipe> pipes) {

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.file.DurableFiles;
+import io.sluice.common.sync.PipeSelection;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.replication.RegionHost;
 import io.sluice.datanode.replication.RegionHostOptions;
 import io.sluice.storage.point.PointBatch;
@@ -17,7 +19,10 @@ import io.sluice.storage.region.RegionMember;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.StoredPoints;
+import io.sluice.storage.region.compact.FreedRanges;
 import io.sluice.storage.region.compact.PipeFloor;
+import io.sluice.storage.region.compact.PipeFloors;
+import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.tsfile.merge.TsFileMerger;
 import io.sluice.storage.tsfile.read.ChunkPages;
@@ -35,9 +40,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -197,5 +204,41 @@ class CompactionTest {
               }
             });
     return points;
+  }
+
+  @Test
+  @Tag("essential")
+  void aDeletionBetweenTheSurveyAndItsOrderIsRecordedToo() throws Exception {
+    LocalRegion region = host.create(id, "root.x", List.of(new RegionMember(1, "127.0.0.1", 1)));
+    host.mergeAsAllowedBy(any -> Optional.empty());
+    for (int time = 0; time < 12; time++) {
+      put(region, time, time, new TreeMap<>());
+      region.flush().get();
+    }
+    var calls = new AtomicInteger();
+    host.mergeAsAllowedBy(
+        new PipeFloors() {
+          @Override
+          public Optional<List<PipeFloor>> of(UUID any) {
+            return Optional.of(List.of());
+          }
+
+          /** The planner asks before and after its survey. */
+          @Override
+          public List<FreedRanges.Pipe> pipesOf(UUID any) {
+            if (calls.incrementAndGet() == 2) {
+              region
+                  .propose(
+                      new LogEntry.DeleteData(PipeSelection.ALL.patterns(), new TimeRange(3, 3)))
+                  .join();
+            }
+            return List.of(new FreedRanges.Pipe(1, PipeSelection.ALL, false, 0));
+          }
+        });
+    put(region, 12, 12, new TreeMap<>());
+    region.flush().get();
+
+    await().atMost(Duration.ofSeconds(60)).until(() -> region.figures().files() < 8);
+    assertThat(region.image().removals().freed()).anyMatch(range -> range.times().contains(3));
   }
 }
