@@ -31,6 +31,8 @@ class MisleadingTimesTest {
           time < now() AND time >= 2026/04 | 2026-04-01
           time >= 2026.04 | 2026-04-01
           time >= 12-24 | the year, the month and the day
+          time >= 2026 + 3mo | the year, the month and the day
+          time >= 4-15 | the year, the month and the day
           time >= 2026-091 | the year, the month and the day
           time < now() - 6M | 6mo for months, or 6m for minutes
           time < 2026-04-01 - 1y6M2d | 1y6mo2d

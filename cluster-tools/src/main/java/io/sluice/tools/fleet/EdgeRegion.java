@@ -115,7 +115,7 @@ class EdgeRegion implements SourceRegion {
   }
 
   @Override
-  public void forgetPipe(long pipeNumber) {
+  public void forgetPipe(long pipeNumber, long destination) {
     // Nothing is quarantined.
   }
 

@@ -24,6 +24,7 @@ public record SkippedWindows(List<Entry> entries) {
     EXPIRED("the TTL has removed rows"),
     CLEANED_UP("a cleanup has deleted rows"),
     DROPPED("drop_oldest has removed rows"),
+    LEFT_OUT("a repair or a fetch has left out rows"),
     RESTORED("a restore has lost the preceding row"),
     DELETED("a series was deleted or emptied"),
     INHERITED("an earlier version has stored results that differ from the rows"),

@@ -183,13 +183,13 @@ public enum ProblemCode {
       Severity.CRITICAL,
       InCause.NONE,
       0,
-      "SHOW PIPE ... QUARANTINE at the sender lists the times. Unless the text names a way, only a backup can have these points. If space was short, add disk space or bandwidth, or change sync_backlog_policy."),
+      "SHOW PIPE ... QUARANTINE at the sender lists the times, and REPAIR REGIONS those of corrupt files. Fetch what the other end still stores, and take the rest from a backup. If space was short, add disk space or bandwidth, or change sync_backlog_policy."),
   TTL_REVERTED(
       Origin.NODE,
       Severity.CRITICAL,
       InCause.NONE,
       0,
-      "Check SHOW ALL TTL, and repeat the later SET TTL or UNSET TTL. To accept a TTL and delete its expired points, unset it and set it again a minute later."),
+      "Check SHOW ALL TTL, and repeat the later SET TTL or UNSET TTL. To accept the TTL of a path and delete its expired points, set it to INF, and change it back a minute later."),
   CORRUPT_FILE(
       Origin.NODE,
       Severity.CRITICAL,

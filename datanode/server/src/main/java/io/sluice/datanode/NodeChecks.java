@@ -122,7 +122,7 @@ final class NodeChecks {
                 .filter(names -> !names.isEmpty())
                 .map(
                     names ->
-                        "older metadata has brought back earlier TTLs, which hide points but do not delete them yet, in "
+                        "older metadata has brought back earlier TTLs, which hide points but do not delete them yet, for  "
                             + String.join(", ", names)));
     checks.put(
         ProblemCode.CORRUPT_FILE,

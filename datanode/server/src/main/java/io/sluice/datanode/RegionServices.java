@@ -95,10 +95,7 @@ final class RegionServices {
     RegionReader reader = new MergingRegionReader(files, ReadOptions.DEFAULT);
     CorruptFileReplacement replacement =
         new CorruptFileReplacement(
-            reader,
-            new ChunkCutter(SealOptions.DEFAULT),
-            tools.merger(),
-            node.settings.precision());
+            new ChunkCutter(SealOptions.DEFAULT), tools.merger(), node.settings.precision());
     disk = node.options.diskSpace(node.clock);
     disk.keepRoomFor(new UnsealedRows(host));
     host.handOverWhile(disk::full);

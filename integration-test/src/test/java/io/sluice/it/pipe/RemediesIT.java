@@ -113,6 +113,24 @@ class RemediesIT {
     assertThat(cloud.column(POINTS, "Time")).containsExactly("3000", "4000");
   }
 
+  @Test
+  @Order(4)
+  void aFetchFromTheMiddleOfAWindowLeavesItsSummaryAlone() throws Exception {
+    cloud.run(
+        "INSERT INTO root.site.raw.d(time, v) VALUES (10000, 1), (14000, 1), (16000, 1), (20000, 1), (24000, 1)",
+        "INSERT INTO root.site.summary.d(time, v) VALUES (10000, 3)");
+    NodeStatements.run(
+        edge,
+        "ALTER PIPE to_cloud FROM (SELECT ** FROM root.summary, root.raw)",
+        "CREATE CONTINUOUS QUERY s RESAMPLE EVERY 1s BEGIN SELECT count(v) INTO root.summary.d(v) FROM root.raw.d GROUP BY (10s) END");
+    try (Sql sql = Sql.at(edge)) {
+      sql.table("FETCH PIPE to_cloud WHERE time >= 15000");
+    }
+    cloud.awaitColumn("SELECT v FROM root.site.summary.d", "Time", "10000", "20000");
+    assertThat(cloud.column("SELECT v FROM root.site.summary.d WHERE v = 3", "Time"))
+        .containsExactly("10000");
+  }
+
   private static void deliverExpired(long time) throws Exception {
     try (Sql sql = Sql.at(edge)) {
       assertThat(sql.refusal("INSERT INTO root.plant.d(time, v) VALUES (" + time + ", 1)"))

@@ -210,7 +210,8 @@ final class SimSender implements PipeFloors {
               source.holdsBulk(PIPE),
               new SendTurns.Turn(Integer.MAX_VALUE, 0),
               world.nowMs()),
-          true);
+          true,
+          0);
     }
 
     private boolean connect() {

@@ -261,7 +261,8 @@ final class SimFeed {
                 region.image().deferralsOf(pipeNumber).openGap().isPresent(),
                 open.turn(),
                 world.nowMs()),
-            true);
+            true,
+            0);
     Linger linger = new Linger(world.random.nextInt(4) == 0 ? world.random.nextInt(3_000) : 0);
     try {
       Optional<Ready> next =

@@ -30,8 +30,9 @@ public final class MisleadingTimes {
   private static final List<Pattern> MONTHS =
       List.of(leading(YEAR + "(?:[-/.]|\\s*-\\s*(?=0))" + MONTH), leading(MONTH + "[-/.]" + YEAR));
 
-  /** A date without its year or its century, or with the day of the year. */
-  private static final Pattern OTHER_DATE = leading("[0-3]\\d[-/][0-3]\\d|" + YEAR + "-0\\d\\d");
+  /** A date without its year or its century, with the day of the year, or a year with an offset. */
+  private static final Pattern OTHER_DATE =
+      leading("[0-3]?\\d[-/][0-3]\\d|" + YEAR + "-0\\d\\d|20[23]\\d\\s*[-+]\\s*\\d\\w{1,2}");
 
   private MisleadingTimes() {}
 

@@ -3,6 +3,7 @@ package io.sluice.storage.change;
 import io.sluice.common.continuous.LogPosition;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.path.PatternSet;
+import io.sluice.common.time.TimeRange;
 import io.sluice.common.ttl.ExpiredPoints;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.DeletionEffect;
@@ -20,7 +21,8 @@ import java.util.stream.Stream;
  * @param position up to which deletions are included
  * @param lastDeletion the index of the region's newest deletion, or 0
  * @param expired what TTLs have removed
- * @param drops the files that {@code drop_oldest} has removed, which concern all series
+ * @param drops the files that {@code drop_oldest} has removed, as cleanups, and the rows that a
+ *     repair or a fetch has left out, as resets. They concern all series.
  * @param deletions oldest first, also of series that no longer exist
  */
 public record RemovalHistory(
@@ -73,12 +75,24 @@ public record RemovalHistory(
         Stream.concat(
                 image.unsentDrops().stream()
                     .map(drop -> DeletionEffect.Kind.CLEANUP.over(drop.times()).at(drop.atMs())),
-                image
-                    .removals()
-                    .ownLosses()
-                    .map(loss -> DeletionEffect.Kind.CLEANUP.over(loss.times()).at(loss.atMs())))
+                leftOut(image))
             .toList(),
         deletions);
+  }
+
+  private static Stream<DeletionEffect> leftOut(RegionImage image) {
+    long from = image.removals().fetchedFrom();
+    boolean beginsWithFetch =
+        from != Long.MAX_VALUE
+            && image.files().stream().allMatch(file -> file.times().first() >= from);
+    return Stream.concat(
+        image
+            .removals()
+            .ownLosses()
+            .map(loss -> DeletionEffect.Kind.RESET.over(loss.times()).at(loss.atMs())),
+        beginsWithFetch
+            ? Stream.of(DeletionEffect.Kind.RESET.over(new TimeRange(from - 1, from - 1)))
+            : Stream.empty());
   }
 
   private static Optional<String> aliasPath(RegionImage image, SeriesKey series) {

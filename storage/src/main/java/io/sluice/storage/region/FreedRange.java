@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /**
  * Points that a region has removed from its files, and so cannot send again.
  *
- * @param after they were written after this log index
+ * @param after they were written, or sent as history, after this log index
  * @param last and up to this one
  * @param times contains their timestamps
  * @param pipes the numbers of the pipes that had delivered them

@@ -14,30 +14,45 @@ import java.util.stream.Stream;
  * @param losses oldest first
  * @param replaced delivered points that an edit has replaced, and that a merge has then removed
  * @param passed those of an entry replace the earlier ones, unless it has none
+ * @param dropped oldest first
+ * @param fetchedFrom the earliest start of a fetch that has left earlier points at the receiver;
+ *     Long.MAX_VALUE for none
  */
 public record Removals(
-    List<FreedRange> freed, List<Loss> losses, Fingerprints replaced, List<PassedRange> passed) {
+    List<FreedRange> freed,
+    List<Loss> losses,
+    Fingerprints replaced,
+    List<PassedRange> passed,
+    List<DroppedPipe> dropped,
+    long fetchedFrom) {
   public static final Removals NONE = of(List.of(), Fingerprints.NONE);
 
-  private static final int FREED_MAX = 256;
-  private static final int LOSSES_MAX = 256;
+  private static final int KEPT_MAX = 256;
 
   public Removals {
     freed = List.copyOf(freed);
     losses = List.copyOf(losses);
     passed = List.copyOf(passed);
+    dropped = List.copyOf(dropped);
   }
 
   public static Removals of(List<FreedRange> freed, Fingerprints replaced) {
-    return new Removals(thinned(freed.stream()), List.of(), replaced, List.of());
+    return new Removals(
+        thinned(freed.stream()), List.of(), replaced, List.of(), List.of(), Long.MAX_VALUE);
   }
 
   public static Removals of(Loss loss) {
-    return new Removals(List.of(), List.of(loss), Fingerprints.NONE, List.of());
+    return new Removals(
+        List.of(), List.of(loss), Fingerprints.NONE, List.of(), List.of(), Long.MAX_VALUE);
   }
 
-  public static Removals ofPassed(List<PassedRange> passed) {
-    return new Removals(List.of(), List.of(), Fingerprints.NONE, passed);
+  public static Removals ofPipes(List<PassedRange> passed, List<DroppedPipe> dropped) {
+    return new Removals(
+        List.of(), List.of(), Fingerprints.NONE, latest(passed.stream()), dropped, Long.MAX_VALUE);
+  }
+
+  public static Removals ofFetchFrom(long time) {
+    return new Removals(List.of(), List.of(), Fingerprints.NONE, List.of(), List.of(), time);
   }
 
   /**
@@ -61,13 +76,18 @@ public record Removals(
   }
 
   public Removals with(Removals added) {
-    List<Loss> all =
-        Stream.concat(losses.stream(), added.losses.stream().filter(loss -> !has(loss))).toList();
     return new Removals(
         thinned(Stream.concat(freed.stream(), added.freed.stream())),
-        all.subList(Math.max(0, all.size() - LOSSES_MAX), all.size()),
+        latest(Stream.concat(losses.stream(), added.losses.stream().filter(loss -> !has(loss)))),
         replaced.with(added.replaced),
-        added.passed.isEmpty() ? passed : added.passed);
+        added.passed.isEmpty() ? passed : added.passed,
+        latest(Stream.concat(dropped.stream(), added.dropped.stream())),
+        Math.min(fetchedFrom, added.fetchedFrom));
+  }
+
+  private static <T> List<T> latest(Stream<T> records) {
+    List<T> all = records.distinct().toList();
+    return all.subList(Math.max(0, all.size() - KEPT_MAX), all.size());
   }
 
   /**
@@ -78,7 +98,7 @@ public record Removals(
     List<FreedRange> all =
         new ArrayList<>(
             ranges.distinct().sorted(Comparator.comparingLong(FreedRange::last)).toList());
-    while (all.size() > FREED_MAX) {
+    while (all.size() > KEPT_MAX) {
       long newest = all.get(all.size() - 1).last();
       int best =
           IntStream.range(1, all.size())

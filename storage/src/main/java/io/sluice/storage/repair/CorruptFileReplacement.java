@@ -1,19 +1,16 @@
 package io.sluice.storage.repair;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.Source;
 import io.sluice.common.sync.repair.Repaired;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.WallClock;
-import io.sluice.storage.point.ExactConversion;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.read.MergingRegionReader;
 import io.sluice.storage.read.PartsView;
 import io.sluice.storage.read.ReadOptions;
-import io.sluice.storage.read.RegionReader;
-import io.sluice.storage.read.RowBlocks;
-import io.sluice.storage.read.ScanRequest;
 import io.sluice.storage.read.ViewPart;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.Loss;
@@ -32,7 +29,6 @@ import io.sluice.storage.tsfile.read.ReadCacheOptions;
 import io.sluice.storage.tsfile.read.SealedFileReader;
 import io.sluice.storage.tsfile.write.SealedFileWriter.Facts;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,8 +41,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.tsfile.read.common.block.TsBlock;
 
 /**
  * Replaces a corrupt file by its readable points and by the rows that a sender has brought for its
@@ -60,15 +56,14 @@ public final class CorruptFileReplacement {
   private static final ReadCacheOptions CACHES =
       new ReadCacheOptions(4 << 20, 2 << 20, 4 << 20, 64, true);
 
-  private final RegionReader reader;
   private final TimePrecision precision;
   private final TsFileCutter cutter;
   private final SealedFileMerger merger;
 
   public CorruptFileReplacement(
-      RegionReader reader, TsFileCutter cutter, SealedFileMerger merger, TimePrecision precision) {
+      TsFileCutter cutter, SealedFileMerger merger, TimePrecision precision) {
     this.precision = precision;
-    this.reader = reader;
+
     this.cutter = cutter;
     this.merger = merger;
   }
@@ -99,7 +94,15 @@ public final class CorruptFileReplacement {
                   .formatted(draft.shortfall.describe(precision), draft.readable, corrupt.path()));
         }
         recordLoss(region, corrupt, draft.shortfall.times());
-        lost = "Lost: " + draft.shortfall.describe(precision) + ". ";
+        lost =
+            "Lost: "
+                + draft.shortfall.describe(precision)
+                + "; any values that they had overwritten are visible again. ";
+      }
+      if (draft.disputed > 0) {
+        lost +=
+            "%,d points of the sender were left out, because another writer has a value there; REPAIR PIPE would now overwrite it. "
+                .formatted(draft.disputed);
       }
       Path kept = region.replaceCorrupt(corrupt, draft.file);
       for (BroughtRows rows : brought) {
@@ -124,7 +127,7 @@ public final class CorruptFileReplacement {
    * corrupt file.
    */
   private record Draft(
-      Optional<SealedFile> file, long points, long readable, Shortfall shortfall) {}
+      Optional<SealedFile> file, long points, long readable, long disputed, Shortfall shortfall) {}
 
   private Draft draft(
       LocalRegion region,
@@ -142,14 +145,17 @@ public final class CorruptFileReplacement {
       Path salvaged = fresh.get();
       Optional<Facts> readable = damage.salvage(scans, view, salvaged);
       readable.ifPresent(facts -> parts.add(keyOf(salvaged, facts)));
+      RegionView intact = ViewPart.sparing(view, Set.copyOf(region.corrupt()));
+      var filter =
+          new BroughtRowsFilter(scans, intact, damage, region.image().removals().replaced());
       for (BroughtRows rows : brought) {
-        Path part = fresh.get();
-        Optional<Facts> facts =
-            rows.stagedName() == null
-                ? Optional.empty()
-                : cut(view, damage, region.stagingFolder().resolve(rows.stagedName()), part);
-        if (facts.isPresent()) {
-          converted(view, keyOf(part, facts.get()), fresh.get()).ifPresent(parts::add);
+        if (rows.stagedName() != null) {
+          Optional<FileKey> needed =
+              neededPart(view, filter, region.stagingFolder().resolve(rows.stagedName()), fresh);
+          if (needed.isPresent()) {
+            withoutEdited(filter, needed.get(), corrupt, rows.source(), fresh.get())
+                .ifPresent(parts::add);
+          }
         }
       }
       Path target = fresh.get();
@@ -157,9 +163,7 @@ public final class CorruptFileReplacement {
       Optional<SealedFile> made = facts.map(one -> inPlaceOf(corrupt, target, one));
       var repaired =
           new PartsView(
-              Stream.concat(
-                      ViewPart.sparing(view, Set.copyOf(region.corrupt())).files().stream(),
-                      made.stream())
+              Stream.concat(intact.files().stream(), made.stream())
                   .sorted(Comparator.comparingLong(SealedFile::end))
                   .toList(),
               view.memory(),
@@ -168,6 +172,7 @@ public final class CorruptFileReplacement {
           made,
           facts.map(Facts::points).orElse(0L),
           readable.map(Facts::points).orElse(0L),
+          filter.disputed(),
           Shortfall.of(
               damage,
               scans,
@@ -251,76 +256,51 @@ public final class CorruptFileReplacement {
         .get(0);
   }
 
-  private Optional<Facts> cut(RegionView view, FileDamage damage, Path brought, Path target)
-      throws IOException, StatusException {
+  /** Returns the brought rows of the unreadable parts, in this region's data types. */
+  private Optional<FileKey> neededPart(
+      RegionView view, BroughtRowsFilter filter, Path brought, Supplier<Path> fresh)
+      throws IOException {
     if (!Files.exists(brought)) {
       throw new IOException("rows that were brought are gone: another node has led the region");
     }
-    Map<SeriesKey, SeriesInfo> series = new HashMap<>();
-    cutter.series(brought).forEach(info -> series.put(info.key(), info));
-    try {
-      return cutter.cut(
-          brought,
-          target,
-          device -> true,
-          damage.file().times().first(),
-          key -> leftOut(view, damage, key, series.get(key)));
-    } catch (UncheckedIOException e) {
-      if (e.getCause().getCause() instanceof StatusException unreadable) {
-        throw unreadable;
-      }
-      throw e.getCause();
-    }
+    Optional<FileKey> part =
+        cut(
+            brought,
+            cutter.series(brought).stream()
+                .collect(Collectors.toMap(SeriesInfo::key, filter::unneeded)),
+            fresh.get());
+    return part.isEmpty() ? part : converted(view, part.get(), fresh.get());
   }
 
-  /** Which of a series' rows do not come in. */
-  private List<TimeRange> leftOut(
-      RegionView view, FileDamage damage, SeriesKey key, SeriesInfo brought) {
-    SealedFile corrupt = damage.file();
-    Optional<SeriesInfo> known = view.series(key);
-    boolean here =
-        brought != null
-            && known.isPresent()
-            && ExactConversion.convertible(brought.spec().type(), known.get().spec().type());
-    if (!here || damage.holesOf(key).isEmpty()) {
-      // It is undamaged, belongs to another region, was deleted here, or is another series by now.
-      return List.of(TimeRange.ALL);
+  private Optional<FileKey> withoutEdited(
+      BroughtRowsFilter filter, FileKey part, SealedFile corrupt, Source source, Path target)
+      throws IOException, StatusException {
+    RegionView rows =
+        PartsView.of(
+            new SealedFile(
+                0,
+                1,
+                part.path(),
+                part.lengthBytes(),
+                part.crc32c(),
+                corrupt.times(),
+                corrupt.route()));
+    Map<SeriesKey, List<TimeRange>> edited = new HashMap<>();
+    for (SeriesInfo series : cutter.series(part.path())) {
+      edited.put(series.key(), filter.edited(rows, series, source.clusterId()));
     }
-    List<TimeRange> ranges = new ArrayList<>(damage.intactTimes(key));
-    for (RegionView.Hidden hidden : view.hidden(key)) {
-      // A later one hides what comes by itself; what came after an earlier one was not deleted.
-      boolean amid = hidden.atIndex() > corrupt.start() && hidden.atIndex() <= corrupt.end();
-      if (hidden.route().isHere() && amid) {
-        ranges.add(hidden.range());
-      }
-    }
-    try {
-      addOlderOfOthers(view, corrupt, known.get(), ranges);
-    } catch (StatusException e) {
-      throw new UncheckedIOException(new IOException(e.getMessage(), e));
-    }
-    return ranges;
+    return cut(part.path(), edited, target);
   }
 
-  private void addOlderOfOthers(
-      RegionView view, SealedFile corrupt, SeriesInfo series, List<TimeRange> ranges)
-      throws StatusException {
-    List<UUID> way = corrupt.route().clusters();
-    ViewPart others = ViewPart.without(view, way.get(way.size() - 1));
-    ViewPart older = ViewPart.ofRanges(others, 0, corrupt.end());
-    if (older.files().stream().noneMatch(file -> file.times().overlaps(corrupt.times()))) {
-      return;
-    }
-    ScanRequest request =
-        new ScanRequest(
-            List.of(series.key()), List.of(series.spec().type()), corrupt.times(), false, 0);
-    try (RowBlocks rows = reader.scan(older, request)) {
-      for (TsBlock block = rows.next(); block != null; block = rows.next()) {
-        for (int row = 0; row < block.getPositionCount(); row++) {
-          long time = block.getTimeByIndex(row);
-          ranges.add(new TimeRange(time, time));
-        }
-      }
-    }
+  private Optional<FileKey> cut(Path file, Map<SeriesKey, List<TimeRange>> omitted, Path target)
+      throws IOException {
+    return cutter
+        .cut(
+            file,
+            target,
+            device -> true,
+            Long.MIN_VALUE,
+            key -> omitted.getOrDefault(key, List.of(TimeRange.ALL)))
+        .map(facts -> keyOf(target, facts));
   }
 }

@@ -98,7 +98,10 @@ public final class Repairs implements AutoCloseable {
           discard(region.stagingFolder(), brought);
           return Repaired.not("the file is no longer corrupt, or it belongs to another replica");
         }
-        if (own == null && kept.size() >= KEPT_MAX) {
+        if (own == null
+            && kept.values().stream().filter(one -> one.work == null || one.works()).count()
+                >= KEPT_MAX
+            && brought.source() != null) {
           discard(region.stagingFolder(), brought);
           return Repaired.not(KEPT_MAX + " corrupt files are already being repaired");
         }

@@ -9,6 +9,7 @@ import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.read.RegionReader;
 import io.sluice.storage.read.SeriesWalk;
 import io.sluice.storage.region.RegionView;
+import java.util.List;
 import java.util.OptionalLong;
 
 /**
@@ -54,7 +55,32 @@ record Shortfall(OptionalLong points, TimeRange times) {
         }
       }
     }
-    return sum;
+    boolean uncounted =
+        damage.holes().values().stream()
+            .flatMap(List::stream)
+            .anyMatch(hole -> hole.points().isEmpty());
+    TimeRange times = damage.file().times();
+    // A sender before 0.6.0 does not report its deletions, but a cleanup shows at an end of the
+    // file.
+    return sum.times.empty()
+            && uncounted
+            && !(explains(damage, reader, repaired, times.first())
+                && explains(damage, reader, repaired, times.last()))
+        ? new Shortfall(OptionalLong.empty(), times)
+        : sum;
+  }
+
+  /** Returns whether any series has a point or a deletion at a time. */
+  private static boolean explains(
+      FileDamage damage, RegionReader reader, RegionView repaired, long time)
+      throws StatusException {
+    for (SeriesInfo series : damage.series()) {
+      if (repaired.hidden(series.key()).stream().anyMatch(one -> one.range().contains(time))
+          || count(reader, repaired, series, new TimeRange(time, time)) > 0) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static long count(

@@ -11,14 +11,15 @@ import io.sluice.common.ttl.DatabaseTtl;
 import io.sluice.common.ttl.TtlRules;
 import io.sluice.storage.region.compact.FileExpiry;
 import java.io.IOException;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
-import java.util.TreeSet;
-import java.util.UUID;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,17 +33,24 @@ public final class RevertedTtls {
   private static final Logger LOG = LoggerFactory.getLogger(RevertedTtls.class);
   private static final String VERSION = "version=1\n";
 
+  private static final long ABSENT = -1;
+
   private final Path file;
   private final Supplier<Catalog> catalog;
   private long catalogVersion = -1;
   private boolean compared;
-  private volatile SortedSet<String> reverted = new TreeSet<>();
 
-  /** By the hash of a database's name. */
-  private Map<UUID, Known> known = new HashMap<>();
+  /** The paths of the reverted TTLs, by database. */
+  private volatile Map<String, List<String>> reverted = Map.of();
 
-  /** The hash of all TTLs of a database, and whether older metadata has brought them. */
-  private record Known(UUID ttls, boolean reverted) {}
+  /** By database, and by the path of a rule. The database's own TTL has the empty path. */
+  private Map<String, Map<String, Known>> known = new HashMap<>();
+
+  /**
+   * A TTL, and whether older metadata has brought it. A rule that this metadata lacks is {@link
+   * #ABSENT}.
+   */
+  private record Known(long ms, boolean reverted) {}
 
   /** Reads the file. Without it, all TTLs are in force. */
   public RevertedTtls(Path systemDirectory, Supplier<Catalog> catalog) throws IOException {
@@ -62,63 +70,90 @@ public final class RevertedTtls {
         .map(line -> line.split(" ", -1))
         .forEach(
             fields ->
-                known.put(
-                    UUID.fromString(fields[0]),
-                    new Known(UUID.fromString(fields[1]), Boolean.parseBoolean(fields[2]))));
+                known
+                    .computeIfAbsent(URLDecoder.decode(fields[0], UTF_8), any -> new TreeMap<>())
+                    .put(
+                        URLDecoder.decode(fields[1], UTF_8),
+                        new Known(Long.parseLong(fields[2]), Boolean.parseBoolean(fields[3]))));
   }
 
   /** Returns an expiry that removes nothing from the databases whose TTLs have reverted. */
   public FileExpiry guard(FileExpiry expiry) {
-    return database -> expiry.of(database).filter(any -> !reverted.contains(database));
+    return database -> expiry.of(database).filter(any -> !reverted.containsKey(database));
   }
 
   /**
-   * Follows the catalog, and returns the databases whose TTLs have reverted. Call it before any
-   * file can expire, and then regularly.
+   * Follows the catalog, and returns the paths whose TTLs have reverted. Call it before any file
+   * can expire, and then regularly.
    */
-  public synchronized SortedSet<String> update() {
+  public synchronized List<String> update() {
     Catalog now = catalog.get();
-    if (compared && now.getVersion() == catalogVersion) {
-      return reverted;
+    if (!compared || now.getVersion() != catalogVersion) {
+      compare(now);
+      write();
     }
-    var rules = new TtlRules(now.getTtlRules(), now.getReceivedTtlRules());
-    Map<UUID, Known> next = new HashMap<>();
-    SortedSet<String> names = new TreeSet<>();
-    for (DatabaseInfo database : now.getDatabases()) {
-      DatabaseTtl ttl = rules.of(database.getName(), database.getTtlMs());
-      UUID ttls =
-          hash(
-              ttl.databaseMs()
-                  + " "
-                  + ttl.rulePaths().stream()
-                      .map(path -> path + "=" + ttl.rules().get(path))
-                      .toList());
-      Known before = known.getOrDefault(hash(database.getName()), new Known(ttls, false));
-      boolean hasReverted =
-          before.ttls.equals(ttls)
-              ? before.reverted
-              : now.getVersion() <= catalogVersion && ttl.shortestMs() != DatabaseTtl.FOREVER;
-      next.put(hash(database.getName()), new Known(ttls, hasReverted));
-      if (hasReverted) {
-        names.add(database.getName());
-      }
-    }
-    known = next;
-    reverted = names;
-    catalogVersion = now.getVersion();
-    compared = true;
-    write();
-    return names;
+    return reverted.values().stream().flatMap(List::stream).toList();
   }
 
-  private static UUID hash(String text) {
-    return UUID.nameUUIDFromBytes(text.getBytes(UTF_8));
+  private void compare(Catalog now) {
+    var rules = new TtlRules(now.getTtlRules(), now.getReceivedTtlRules());
+    Map<String, Map<String, Known>> next = new HashMap<>();
+    Map<String, List<String>> paths = new TreeMap<>();
+    for (DatabaseInfo database : now.getDatabases()) {
+      String name = database.getName();
+      next.put(
+          name,
+          follow(
+              known.getOrDefault(name, Map.of()),
+              rules.of(name, database.getTtlMs()),
+              known.containsKey(name) && now.getVersion() <= catalogVersion));
+      next.get(name)
+          .forEach(
+              (path, ttl) -> {
+                if (ttl.reverted) {
+                  paths
+                      .computeIfAbsent(name, any -> new ArrayList<>())
+                      .add(path.isEmpty() ? name : path);
+                }
+              });
+    }
+    known = next;
+    reverted = paths;
+    catalogVersion = now.getVersion();
+    compared = true;
+  }
+
+  /** Each TTL stays reverted until that TTL itself changes. */
+  private static Map<String, Known> follow(
+      Map<String, Known> before, DatabaseTtl ttl, boolean older) {
+    Map<String, Long> values = new HashMap<>();
+    before.keySet().forEach(path -> values.put(path, ABSENT));
+    ttl.rulePaths().forEach(path -> values.put(path, ttl.rules().get(path)));
+    values.put("", ttl.databaseMs());
+    var absent = new Known(ABSENT, false);
+    Map<String, Known> after = new TreeMap<>();
+    values.forEach(
+        (path, ms) -> {
+          Known last = before.getOrDefault(path, absent);
+          after.put(path, last.ms == ms ? last : new Known(ms, older && ms != DatabaseTtl.FOREVER));
+        });
+    after.values().removeIf(absent::equals);
+    return after;
   }
 
   private void write() {
     var text = new StringBuilder(VERSION + catalogVersion + "\n");
     known.forEach(
-        (database, one) -> text.append(database + " " + one.ttls + " " + one.reverted + "\n"));
+        (database, ttls) ->
+            ttls.forEach(
+                (path, ttl) ->
+                    text.append(
+                        "%s %s %s %s\n"
+                            .formatted(
+                                URLEncoder.encode(database, UTF_8),
+                                URLEncoder.encode(path, UTF_8),
+                                ttl.ms,
+                                ttl.reverted))));
     try {
       DurableFiles.replace(file, ChecksummedText.seal(text.toString()));
     } catch (IOException e) {

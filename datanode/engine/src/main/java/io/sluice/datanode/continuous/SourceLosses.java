@@ -114,7 +114,14 @@ final class SourceLosses implements SourceFacts {
             history ->
                 history
                     .drops()
-                    .forEach(drop -> losses.add(new Loss.Removed(Cause.DROPPED, pastRows(drop)))));
+                    .forEach(
+                        drop ->
+                            losses.add(
+                                new Loss.Removed(
+                                    drop.kind() == DeletionEffect.Kind.CLEANUP
+                                        ? Cause.DROPPED
+                                        : Cause.LEFT_OUT,
+                                    pastRows(drop)))));
     for (RemovalHistory.Entry deletion : deletionsOf(key)) {
       DeletionEffect effect = deletion.effect();
       // A cleanup of an earlier version with a limit in the future would stop the query.

@@ -97,7 +97,6 @@ class CorruptReceiverTest extends ConnectedClusters {
   }
 
   private SealedFile rot(SealedFile file) throws Exception {
-    cloud.flush();
     FlippedBit.at(file.path(), file.lengthBytes() / 2);
     assertThat(scrub().corrupt())
         .extracting(ScrubReport.Found::path)
@@ -303,5 +302,50 @@ class CorruptReceiverTest extends ConnectedClusters {
     assertThat(bringBack()).isEmpty();
     assertThat(own.path()).exists();
     assertThat(target().corrupt()).containsExactly(own);
+  }
+
+  @Test
+  void anEarlierDeletionAtTheReceiverStaysButARewrittenPointReturns() throws Exception {
+    run(1);
+    edge.write(points("root.v.d0", 1, 10, 11), "root.v.d0");
+    shipped();
+    atCloud(new LogEntry.DeleteData(PipeSelection.ALL.patterns(), new TimeRange(10, 11)));
+    edge.write(points("root.v.d0", 5, 0, 11, 99), "root.v.d0");
+    edge.flush();
+    await().atMost(PATIENCE).until(() -> cloud.points().size() == 3);
+    Map<String, String> before = cloud.points();
+    cloud.flush();
+
+    rot(files().stream().filter(file -> file.times().last() == 99).findFirst().orElseThrow());
+    assertThat(bringBack()).extracting(Repaired::state).containsExactly(Repaired.State.DONE);
+    assertThat(cloud.points()).isEqualTo(before);
+  }
+
+  @Test
+  void aCleanupThatTheSenderDoesNotReportStillStopsTheRepair() throws Exception {
+    syncDeletions = false;
+    run(1);
+    edge.write(points("root.v.d0", 1, 10, 11), "root.v.d0");
+    shipped();
+    edge.write(
+        new LogEntry.DeleteData(PipeSelection.ALL.patterns(), TimeRange.before(11)), "root.v.d0");
+    rot(files().get(0));
+    // The repair then ignores the edge's deletions, as version 0.5.0 does.
+    syncDeletions = true;
+    assertThat(bringBack()).extracting(Repaired::state).containsExactly(Repaired.State.NOT);
+  }
+
+  @Test
+  void aScrubFindsAFileThatTheManifestDoesNotListYet() throws Exception {
+    edge.write(points("root.v.d0", 1, 10, 11), "root.v.d0");
+    edge.flush();
+    run(1);
+
+    assertThat(verify()).allMatch(report -> report.differences().isEmpty());
+    try (RegionView view = target().view()) {
+      rot(view.files().get(0));
+    }
+    assertThat(bringBack()).extracting(Repaired::state).containsExactly(Repaired.State.DONE);
+    assertThat(cloud.points()).hasSize(2);
   }
 }

@@ -132,7 +132,6 @@ public final class PipeNode extends LoopbackNode {
     files.reportDamageTo(host::suspect);
     CorruptFileReplacement replacement =
         new CorruptFileReplacement(
-            reader(),
             new ChunkCutter(SealOptions.DEFAULT),
             new TsFileMerger(SealOptions.DEFAULT),
             TimePrecision.MILLISECOND);

@@ -331,4 +331,20 @@ class ReplacedPipeTest extends ConnectedClusters {
         .as("the deletion that a further pipe sends")
         .contains(new Deletion(limited.range(), false, limited.devices()));
   }
+
+  @Test
+  void theLastDeletionOfTheHistorySparesExpiredTimesToo() throws Exception {
+    long nowMs = WallClock.SYSTEM.nowMs();
+    run(1);
+    write("s", false, 1, 1L);
+    awaitAtCloud("s 1");
+    edge.setTtl("root.plant", Duration.ofDays(7).toMillis());
+    operate(PipeOperation.DROP, 1);
+    edge.write(
+        new LogEntry.DeleteData(List.of(PathPattern.parse(DEVICE + ".s")), TimeRange.before(9)),
+        DEVICE);
+    run(2);
+    write("s", false, nowMs, 3L);
+    awaitAtCloud("s 1", "s " + nowMs);
+  }
 }

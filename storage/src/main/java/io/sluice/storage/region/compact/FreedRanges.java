@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -80,11 +81,19 @@ public final class FreedRanges {
     return freed;
   }
 
-  /** Returns one range for each file that loses points. */
+  /**
+   * Returns one range for each file that loses points, and one for each later step that has carried
+   * them.
+   */
   public List<FreedRange> of(LogEntry.FileOrder order) {
     return image.files().stream()
         .filter(file -> order.covers(file.end()))
         .map(file -> of(order, file))
+        .flatMap(
+            range ->
+                Stream.concat(
+                    Stream.of(range),
+                    range.pipes().stream().flatMap(pipe -> stepsWith(range, pipe))))
         .filter(range -> !range.times().empty())
         .toList();
   }
@@ -107,6 +116,35 @@ public final class FreedRanges {
         order instanceof LogEntry.Compact merge
             ? merge.deletionsUpTo(Long.MAX_VALUE)
             : Long.MAX_VALUE);
+  }
+
+  /** Backfills, rejoins and resends deliver old points at a later log index. */
+  private Stream<FreedRange> stepsWith(FreedRange range, long pipe) {
+    Map<Long, TimeRange> steps = new TreeMap<>();
+    image.quarantine().selectionSteps(pipe).stream()
+        .filter(step -> !step.isDeletion())
+        .forEach(step -> steps.put(step.index(), step.times()));
+    image.quarantine().of(pipe).stream()
+        .filter(series -> !series.held() && series.sinceIndex() <= range.last())
+        .forEach(series -> steps.put(series.rejoinIndex(), TimeRange.ALL));
+    image
+        .quarantine()
+        .resends(pipe)
+        .forEach(
+            resend ->
+                resend
+                    .parts()
+                    .forEach(part -> steps.merge(resend.index(), part.times(), TimeRange::span)));
+    return steps.keySet().stream()
+        .filter(index -> index > range.last())
+        .map(
+            index ->
+                new FreedRange(
+                    index - 1,
+                    index,
+                    range.times().intersect(steps.get(index)),
+                    List.of(pipe),
+                    false));
   }
 
   private FreedRange deleted(SealedFile file, long upTo) {

@@ -1,5 +1,6 @@
 package io.sluice.storage.region.entry;
 
+import io.sluice.storage.region.DroppedPipe;
 import io.sluice.storage.region.Fingerprints;
 import io.sluice.storage.region.FreedRange;
 import io.sluice.storage.region.Loss;
@@ -9,8 +10,8 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
 /** The bytes of {@link Removals}, in log entries and in manifests. */
@@ -43,37 +44,43 @@ public final class RemovalsFields {
       out.writeLong(range.last());
       out.writeLong(range.sentAt());
     }
+    out.writeInt(removals.dropped().size());
+    for (DroppedPipe pipe : removals.dropped()) {
+      out.writeLong(pipe.number());
+      out.writeLong(pipe.destination());
+      out.writeLong(pipe.createdAfter());
+      out.writeLong(pipe.firstTime());
+    }
+    out.writeLong(removals.fetchedFrom());
   }
 
   /** Throws what {@link EntryFields} does on damage. */
   public static Removals read(ByteBuffer in) {
-    List<FreedRange> freed = new ArrayList<>();
-    for (int left = EntryFields.readCount(in, Long.BYTES); left > 0; left--) {
-      freed.add(
-          new FreedRange(
-              in.getLong(),
-              in.getLong(),
-              EntryFields.readRange(in),
-              readLongs(in).boxed().toList(),
-              EntryFields.readFlag(in)));
-    }
-    List<Loss> losses = new ArrayList<>();
-    for (int left = EntryFields.readCount(in, Long.BYTES); left > 0; left--) {
-      losses.add(
-          new Loss(
-              Loss.Cause.valueOf(EntryFields.readText(in)),
-              in.getLong(),
-              in.getLong(),
-              in.getLong(),
-              EntryFields.readRange(in),
-              in.getLong()));
-    }
-    var replaced = new Fingerprints(readLongs(in));
-    List<PassedRange> passed = new ArrayList<>();
-    for (int left = EntryFields.readCount(in, Long.BYTES); left > 0; left--) {
-      passed.add(new PassedRange(in.getLong(), in.getLong(), in.getLong()));
-    }
-    return new Removals(freed, losses, replaced, passed);
+    return new Removals(
+        readList(
+            in,
+            () ->
+                new FreedRange(
+                    in.getLong(),
+                    in.getLong(),
+                    EntryFields.readRange(in),
+                    readList(in, in::getLong),
+                    EntryFields.readFlag(in))),
+        readList(
+            in,
+            () ->
+                new Loss(
+                    Loss.Cause.valueOf(EntryFields.readText(in)),
+                    in.getLong(),
+                    in.getLong(),
+                    in.getLong(),
+                    EntryFields.readRange(in),
+                    in.getLong())),
+        new Fingerprints(
+            LongStream.generate(in::getLong).limit(EntryFields.readCount(in, Long.BYTES))),
+        readList(in, () -> new PassedRange(in.getLong(), in.getLong(), in.getLong())),
+        readList(in, () -> new DroppedPipe(in.getLong(), in.getLong(), in.getLong(), in.getLong())),
+        in.getLong());
   }
 
   private static void writeLongs(DataOutputStream out, long[] numbers) throws IOException {
@@ -83,9 +90,11 @@ public final class RemovalsFields {
     }
   }
 
-  private static LongStream readLongs(ByteBuffer in) {
-    long[] numbers = new long[EntryFields.readCount(in, Long.BYTES)];
-    Arrays.setAll(numbers, i -> in.getLong());
-    return Arrays.stream(numbers);
+  private static <T> List<T> readList(ByteBuffer in, Supplier<T> element) {
+    List<T> all = new ArrayList<>();
+    for (int left = EntryFields.readCount(in, Long.BYTES); left > 0; left--) {
+      all.add(element.get());
+    }
+    return all;
   }
 }

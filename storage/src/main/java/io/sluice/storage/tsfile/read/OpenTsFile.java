@@ -135,6 +135,10 @@ public final class OpenTsFile implements FileBytes, AutoCloseable {
    */
   public void read(long offset, ByteBuffer target) throws IOException {
     verify(offset, target.remaining());
+    readUnverified(offset, target);
+  }
+
+  private void readUnverified(long offset, ByteBuffer target) throws IOException {
     while (target.hasRemaining()) {
       if (channel.read(target, offset + target.position()) < 0) {
         throw new CorruptFileException(
@@ -212,7 +216,17 @@ public final class OpenTsFile implements FileBytes, AutoCloseable {
   }
 
   byte version() throws IOException {
-    return read(VERSION_OFFSET, 1).get();
+    return head().get(VERSION_OFFSET);
+  }
+
+  /**
+   * These bytes are constant, so they need no checksum. Other damage in the first block must not
+   * hide the whole file.
+   */
+  private ByteBuffer head() throws IOException {
+    ByteBuffer bytes = ByteBuffer.allocate(VERSION_OFFSET + 1);
+    readUnverified(0, bytes);
+    return bytes.flip();
   }
 
   /**
@@ -226,7 +240,7 @@ public final class OpenTsFile implements FileBytes, AutoCloseable {
     }
     int magicBytes = MAGIC.remaining();
     long tailOffset = lengthBytes - magicBytes;
-    if (!read(0, magicBytes).equals(MAGIC) || !isSealed()) {
+    if (!head().limit(magicBytes).equals(MAGIC) || !isSealed()) {
       throw new CorruptFileException(path, "it does not begin and end as a TsFile does");
     }
     byte version = version();

@@ -21,6 +21,7 @@ import io.sluice.storage.point.SeriesProperties;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.Deletion;
 import io.sluice.storage.region.DeletionEffect;
+import io.sluice.storage.region.DroppedPipe;
 import io.sluice.storage.region.Fingerprints;
 import io.sluice.storage.region.FreedRange;
 import io.sluice.storage.region.Loss;
@@ -419,7 +420,9 @@ class LogEntryBytesTest {
                 List.of(new FreedRange(1, 2, new TimeRange(3, 4), List.of(5L), true)),
                 List.of(new Loss(Loss.Cause.FREED, 6, 7, 8, new TimeRange(9, 10), 11)),
                 new Fingerprints(LongStream.of(12)),
-                List.of(new PassedRange(13, 14, 15))));
+                List.of(new PassedRange(13, 14, 15)),
+                List.of(new DroppedPipe(16, 17, 18, 19)),
+                20));
     byte[] bytes = LogEntryBytes.encode(entry);
     assertThat(HexFormat.of().formatHex(bytes))
         .startsWith("5345015e")
@@ -428,7 +431,8 @@ class LogEntryBytesTest {
                 + "00000001000000054652454544%016x%016x%016x%016x%016x%016x"
                     .formatted(6, 7, 8, 9, 10, 11)
                 + "00000001%016x".formatted(12)
-                + "00000001%016x%016x%016x".formatted(13, 14, 15));
+                + "00000001%016x%016x%016x".formatted(13, 14, 15)
+                + "00000001%016x%016x%016x%016x%016x".formatted(16, 17, 18, 19, 20));
     assertThat(LogEntryBytes.decode(ByteBuffer.wrap(bytes))).isEqualTo(entry);
   }
 }

@@ -17,6 +17,7 @@ import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesProperties;
 import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.Delivery;
+import io.sluice.storage.region.DroppedPipe;
 import io.sluice.storage.region.Fingerprints;
 import io.sluice.storage.region.FreedRange;
 import io.sluice.storage.region.Loss;
@@ -404,7 +405,9 @@ class ManifestTest {
                     List.of(new FreedRange(1, 2, new TimeRange(3, 4), List.of(5L), true)),
                     List.of(new Loss(Loss.Cause.FREED, 6, 7, 8, new TimeRange(9, 10), 11)),
                     new Fingerprints(LongStream.of(12)),
-                    List.of(new PassedRange(13, 14, 15)))),
+                    List.of(new PassedRange(13, 14, 15)),
+                    List.of(new DroppedPipe(16, 17, 18, 19)),
+                    20)),
             new Change.UnsentDropped(
                 new UnsentDrop(List.of(3L, 4L), 1, 2, 3, 4, 5, new TimeRange(6, 7))),
             new Change.FileAdded(from));

@@ -1,6 +1,7 @@
 package io.sluice.storage.tsfile.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class BlockChecksumsTest {
   private static final int BLOCK_BYTES = 16 << 10;
+  private static final int HEAD_BYTES = 7;
   private static final int DEVICES = 10;
   private static final int MEASUREMENTS = 300;
   private static final int POINTS = 100;
@@ -113,7 +115,7 @@ class BlockChecksumsTest {
     Set<Long> neededBlocks = new HashSet<>();
     Set<Long> otherBlocks = new HashSet<>();
 
-    for (long at = 0; at < key.lengthBytes(); at += 5_003) {
+    for (long at = HEAD_BYTES; at < key.lengthBytes(); at += 5_003) {
       FlippedBit.at(key.path(), at);
       try {
         query();
@@ -125,6 +127,21 @@ class BlockChecksumsTest {
       FlippedBit.at(key.path(), at);
     }
     assertThat(neededBlocks).hasSizeBetween(4, 9).doesNotContainAnyElementsOf(otherBlocks);
+  }
+
+  @Test
+  void damageInTheFirstBlockHidesOnlyItsOwnPoints() throws Exception {
+    FlippedBit.at(key.path(), 100);
+    assertThatCode(this::query).doesNotThrowAnyException();
+  }
+
+  @Test
+  void flippedBitInTheHeadIsFound() throws Exception {
+    for (int at = 0; at < HEAD_BYTES; at++) {
+      FlippedBit.at(key.path(), at);
+      assertThatThrownBy(this::query).hasMessageContaining(key.path().toString());
+      FlippedBit.at(key.path(), at);
+    }
   }
 
   @Test

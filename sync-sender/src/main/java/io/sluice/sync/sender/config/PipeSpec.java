@@ -1,6 +1,7 @@
 package io.sluice.sync.sender.config;
 
 import io.sluice.common.sync.PipeScope;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -74,5 +75,12 @@ public record PipeSpec(
         PipeScope.from(startTimeMs),
         syncDeletions,
         SinkTerms.NONE);
+  }
+
+  /** Returns a stored hash that is the same for a pipe that replaces this one. */
+  public long destination() {
+    return UUID.nameUUIDFromBytes(
+            (sinkName + " " + scope.prefix()).getBytes(StandardCharsets.UTF_8))
+        .getMostSignificantBits();
   }
 }

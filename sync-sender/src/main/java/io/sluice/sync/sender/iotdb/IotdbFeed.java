@@ -109,7 +109,7 @@ public final class IotdbFeed implements Feed {
     stop();
     link.schedule(
         () -> {
-          region.forgetPipe(pipe.number());
+          region.forgetPipe(pipe.number(), pipe.destination());
           dropped.run();
         },
         0);

@@ -179,7 +179,8 @@ final class OpenChangesets {
         Optional.empty(),
         handshake.map(HandshakeRecovery::deliveredTo).orElse(0L),
         pace,
-        version >= Opening.VERSION_5);
+        version >= Opening.VERSION_5,
+        pipe.destination());
   }
 
   /** Hands rows to the feed when the pipe's rate limit allows them to be sent. */

@@ -209,7 +209,7 @@ public final class RegionFeed implements Feed {
   /** Any thread: the pipe is no more, and its receiver is to know. */
   @Override
   public void drop() {
-    onOpener(() -> region.forgetPipe(pipe.number()));
+    onOpener(() -> region.forgetPipe(pipe.number(), pipe.destination()));
     post(new FeedEvent.Drop());
   }
 

@@ -109,7 +109,7 @@ public interface SourceRegion {
   int quarantined(long pipeNumber);
 
   /** Forgets what a dropped pipe had quarantined, if that can be recorded now. */
-  void forgetPipe(long pipeNumber);
+  void forgetPipe(long pipeNumber, long destination);
 
   /**
    * Returns the next batch of changed tags, attributes and aliases, or nothing if the receiver has

@@ -17,6 +17,7 @@ import java.util.UUID;
  * @param rows empty if the receiver accepts only files
  * @param deliveredTo the receiver had data up to this log index when the session began
  * @param typeChanges whether the receiver accepts changes of data types
+ * @param destination is the same for a pipe and the one that it has replaced
  */
 public record Wanted(
     long pipeNumber,
@@ -27,7 +28,8 @@ public record Wanted(
     Optional<RowBounds> rows,
     long deliveredTo,
     Pace pace,
-    boolean typeChanges) {
+    boolean typeChanges,
+    long destination) {
   /** Asks for everything in the order of the log. */
   public Wanted(
       long pipeNumber,
@@ -45,7 +47,8 @@ public record Wanted(
         rows,
         Long.MAX_VALUE,
         Pace.IN_ORDER,
-        false);
+        false,
+        0);
   }
 
   /** Asks for the files of a region that has lost nothing. */
@@ -70,7 +73,8 @@ public record Wanted(
         deliveredTo,
         new Pace(
             pace.order(), pace.bulkPaused(), Pace.Lag.NONE, pace.sliceUrgency(), pace.burstBytes()),
-        typeChanges);
+        typeChanges,
+        destination);
   }
 
   /** Returns this request for a receiver that accepts rows. */
@@ -84,6 +88,7 @@ public record Wanted(
         Optional.of(bounds),
         deliveredTo,
         pace,
-        typeChanges);
+        typeChanges,
+        destination);
   }
 }

@@ -217,7 +217,7 @@ public final class FakeSourceRegion implements SourceRegion {
   }
 
   @Override
-  public synchronized void forgetPipe(long pipeNumber) {
+  public synchronized void forgetPipe(long pipeNumber, long destination) {
     quarantined.remove(pipeNumber);
   }
 

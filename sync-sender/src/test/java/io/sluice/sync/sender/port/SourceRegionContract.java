@@ -166,7 +166,7 @@ public abstract class SourceRegionContract {
       range.file().ifPresent(ChangesetFile::close);
     }
     assertThat(lengths).as("the series whole, then what was written since").hasSize(2);
-    region().forgetPipe(PIPE);
+    region().forgetPipe(PIPE, 0);
     ChangesetFile again = next(first.end(), NO_START_TIME).file().orElseThrow();
     again.close();
   }

@@ -39,6 +39,14 @@ record ComparisonSummary(
             + (equal ? "equal" : differences())
             + ": %d rows of %d devices compared"
                 .formatted(total(RegionReport::rows), total(RegionReport::devices));
+    // A long result is cut off, so the remedy comes first.
+    text +=
+        corrupt.stream()
+            .filter(file -> file.state() != Repaired.State.DONE)
+            .findFirst()
+            .map(
+                file -> "; a corrupt file is " + file.text().replaceFirst("\\. The file is .*", ""))
+            .orElse("");
     text +=
         caveats(
             union(RegionReport::uncompared),
@@ -50,12 +58,7 @@ record ComparisonSummary(
           "; the receiver also has older rows of %d devices, from before %s, which were not compared"
               .formatted(inherited, precision.instant(verified.get(0).limits().inheritedBefore()));
     }
-    text +=
-        corrupt.stream()
-            .filter(file -> file.state() != Repaired.State.DONE)
-            .findFirst()
-            .map(file -> "; a corrupt file is " + file.text())
-            .orElse("");
+
     return Outcome.of(request, equal ? Outcome.State.DONE : Outcome.State.DIFFERENT, text);
   }
 

@@ -49,13 +49,14 @@ public final class HistoryFetch implements ReceiverHistory {
       Map<StoredSeries, StoredSeries> remoteByLocal = listSeries(receiver, scope);
       requireCompatible(remoteByLocal);
       FetchedPoints points = new FetchedPoints(regions, writer, scratch, receiver.receiver());
+      var start = new FetchStart(regions, receiver, times.first());
       int done = 0;
       for (Map.Entry<StoredSeries, StoredSeries> series : remoteByLocal.entrySet()) {
         long firstUnexpiredTime = regions.firstShownTime(series.getKey().device());
         TimeRange left = times.intersect(new TimeRange(firstUnexpiredTime, Long.MAX_VALUE));
         while (!left.empty()) {
           progress.report(done + " of " + remoteByLocal.size() + " series");
-          left = fetchPage(receiver, series.getValue(), left, series.getKey(), points);
+          left = fetchPage(receiver, series.getValue(), left, series.getKey(), start, points);
         }
         done++;
       }
@@ -120,6 +121,7 @@ public final class HistoryFetch implements ReceiverHistory {
       StoredSeries remote,
       TimeRange times,
       StoredSeries local,
+      FetchStart start,
       FetchedPoints points)
       throws IOException, StatusException {
     Frame.Points page = receiver.ask(new Frame.PointsWanted(remote, times), Frame.Points.class);
@@ -130,6 +132,7 @@ public final class HistoryFetch implements ReceiverHistory {
     if (!times.contains(batch.range())) {
       throw new IOException("it sent points outside the requested time range");
     }
+    start.check(local, remote, times, batch);
     points.add(local, batch);
     long last = batch.range().last();
     return page.complete() || last == times.last()

@@ -51,7 +51,9 @@ final class DeletionScope {
     // An earlier pipe may have sent other times of a deleted series.
     TimeRange times = deletion.series() ? TimeRange.ALL : filter.times();
     // A file expires only after its delivery, so the pipe has passed the deletions before it.
-    boolean repeated = at.index() < Math.max(baseline.lastDataIndex(), region.lastExpiredIndex());
+    boolean repeated =
+        at.index() <= baseline.certainIndex()
+            || at.index() < Math.max(baseline.lastDataIndex(), region.lastExpiredIndex());
     List<SeriesInfo> existing =
         repeated || at.index() < alteredAt ? existingSeries(view, deletion) : List.of();
     if (repeated && !existing.isEmpty()) {

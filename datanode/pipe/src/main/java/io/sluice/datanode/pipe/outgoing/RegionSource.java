@@ -404,17 +404,16 @@ public final class RegionSource implements SourceRegion {
   }
 
   @Override
-  public void forgetPipe(long pipeNumber) {
+  public void forgetPipe(long pipeNumber, long destination) {
     releaseRows(pipeNumber, Long.MAX_VALUE);
-    if (!region.image().knowsPipe(pipeNumber)) {
-      return;
-    }
     try {
-      Optional<LogEntry> passed = PassedRanges.atDrop(region.image(), pipeNumber);
+      Optional<LogEntry> passed = PassedRanges.atDrop(region.image(), pipeNumber, destination);
       if (features.test(Feature.REMOVAL_RECORDS) && passed.isPresent()) {
         propose(passed.get());
       }
-      propose(new LogEntry.ForgetPipe(pipeNumber));
+      if (region.image().knowsPipe(pipeNumber)) {
+        propose(new LogEntry.ForgetPipe(pipeNumber));
+      }
     } catch (IOException e) {
       // The region's next leader is told of the drop too; until then the entries do no harm.
       LOG.warn("what pipe {} had quarantined of region {} stays known", pipeNumber, region.id(), e);

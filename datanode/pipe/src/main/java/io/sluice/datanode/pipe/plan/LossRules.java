@@ -77,21 +77,30 @@ final class LossRules {
 
   private static boolean owes(Gap gap, FreedRange range, long position) {
     return range.after() < gap.upTo()
-        && !gap.history()
         && !gap.isFinishedAt(position)
         && gap.series().times().overlaps(range.times())
-        && Math.max(gap.doneTo(position), gap.repeatedTo()) < Math.min(range.last(), gap.upTo());
+        && (gap.history()
+            ? gap.upTo() <= range.last()
+            : Math.max(gap.doneTo(position), gap.repeatedTo())
+                < Math.min(range.last(), gap.upTo()));
   }
 
   private boolean wasNeverDelivered(FreedRange range) {
-    return succeedsAnotherPipe()
+    return beginsAfterAnotherPipe()
+        && (wanted.deliveredTo() > 0
+            || removals.dropped().stream()
+                .anyMatch(
+                    pipe ->
+                        pipe.destination() == wanted.destination()
+                            && pipe.number() < wanted.pipeNumber()
+                            && pipe.owed(range)))
         && (wanted.deliveredTo() < Math.min(range.last(), outlook.facts.baseline().lastDataIndex())
             || removals.passed().stream()
                 .anyMatch(one -> one.affects(range, wanted.deliveredTo())));
   }
 
-  private boolean succeedsAnotherPipe() {
-    return outlook.position == 0 && wanted.deliveredTo() > 0 && wanted.pipeNumber() > 1;
+  private boolean beginsAfterAnotherPipe() {
+    return outlook.position == 0 && wanted.pipeNumber() > 1;
   }
 
   /**
@@ -99,7 +108,7 @@ final class LossRules {
    */
   private Stream<FreedRange> skippedHistory() {
     TimeRange expired = TimeRange.before(outlook.facts.expiredBefore());
-    return succeedsAnotherPipe()
+    return beginsAfterAnotherPipe()
         ? outlook
             .filesAfter(0)
             .filter(

@@ -1,6 +1,7 @@
 package io.sluice.datanode.pipe.plan;
 
 import io.sluice.storage.region.Baseline;
+import io.sluice.storage.region.DroppedPipe;
 import io.sluice.storage.region.PassedRange;
 import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.Removals;
@@ -16,12 +17,16 @@ import java.util.stream.Stream;
  * inherited position does not prove.
  */
 public final class PassedRanges {
-  private static final int MAX = 256;
 
   private PassedRanges() {}
 
   /** Returns the entry to log before a region forgets a pipe, if any. */
-  public static Optional<LogEntry> atDrop(RegionImage image, long pipe) {
+  public static Optional<LogEntry> atDrop(RegionImage image, long pipe, long destination) {
+    if (image.lastDataIndex() <= 0
+        || image.removals().dropped().stream().anyMatch(known -> known.number() == pipe)) {
+      return Optional.empty();
+    }
+    Baseline baseline = image.baselines().getOrDefault(pipe, Baseline.NONE);
     Stream<PassedRange> gaps =
         image.deferralsOf(pipe).gaps().stream()
             .filter(gap -> !gap.history())
@@ -36,9 +41,10 @@ public final class PassedRanges {
     List<PassedRange> all =
         Stream.concat(image.removals().passed().stream(), Stream.concat(gaps, quarantined))
             .filter(one -> one.after() < one.last())
-            .distinct()
             .toList();
-    return changeTo(all.subList(Math.max(0, all.size() - MAX), all.size()), image);
+    var dropped =
+        new DroppedPipe(pipe, destination, baseline.index(), baseline.firstUnexpiredTime());
+    return Optional.of(new LogEntry.RecordRemovals(Removals.ofPipes(all, List.of(dropped))));
   }
 
   private static Stream<PassedRange> of(Gap gap, RegionImage image) {
@@ -69,6 +75,6 @@ public final class PassedRanges {
   private static Optional<LogEntry> changeTo(List<PassedRange> passed, RegionImage image) {
     return passed.equals(image.removals().passed())
         ? Optional.empty()
-        : Optional.of(new LogEntry.RecordRemovals(Removals.ofPassed(passed)));
+        : Optional.of(new LogEntry.RecordRemovals(Removals.ofPipes(passed, List.of())));
   }
 }

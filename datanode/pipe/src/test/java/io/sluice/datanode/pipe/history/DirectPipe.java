@@ -66,7 +66,7 @@ final class DirectPipe {
   }
 
   void drop(Definition pipe) {
-    edge.source(folder).forgetPipe(pipe.id().number());
+    edge.source(folder).forgetPipe(pipe.id().number(), 0);
     try (DirectSession session = connect()) {
       session.send(new Frame.LogHistory(edge.image().epochs(), edge.image().index()));
       session.send(
@@ -154,7 +154,8 @@ final class DirectPipe {
               Optional.of(new RowBounds(accepted.positions(), 1, 0, 10_000)),
               deliveredTo,
               new Pace(new BacklogOrder(leavesGap, List.of()), leavesGap, Pace.Lag.NONE),
-              true);
+              true,
+              0);
       for (int steps = 0; ; steps++) {
         assertThat(steps).as("steps of one session").isLessThan(1_000);
         Optional<ReadyRange> next = region.openNextAfter(position, wanted);

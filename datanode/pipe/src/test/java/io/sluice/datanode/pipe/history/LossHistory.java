@@ -89,11 +89,17 @@ final class LossHistory implements AutoCloseable {
     edge = new DirectRegion(folder.resolve("edge"), new UUID(1, 1));
     cloud = new DirectRegion(folder.resolve("cloud"), new UUID(2, 2));
     link = new DirectPipe(edge, cloud, folder);
+    happen(Event.BACK_UP);
     pipe = link.create(1, false);
     write(large ? LARGE_ROWS : 3);
     edge.seal();
-    happen(Event.DELIVER);
-    happen(Event.BACK_UP);
+    int start = large ? 2 : random.nextInt(5);
+    if (start > 0) {
+      happen(Event.DELIVER);
+    }
+    if (start > 1) {
+      happen(Event.BACK_UP);
+    }
   }
 
   void happen(Event event) throws IOException, StatusException {
@@ -240,7 +246,6 @@ final class LossHistory implements AutoCloseable {
         var repairs =
             new Repairs(
                 new CorruptFileReplacement(
-                    cloud.reader,
                     DirectRegion.CUTTER,
                     new TsFileMerger(SealOptions.DEFAULT),
                     TimePrecision.MILLISECOND),

@@ -1,10 +1,12 @@
 package io.sluice.datanode.replication.scrub;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.thread.NodeRuntime;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.replication.replica.RegionReplica;
 import io.sluice.datanode.replication.replica.ReplicaContext;
+import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.replica.RegionScrub;
 import io.sluice.storage.region.scrub.CorruptFileRegister;
@@ -46,6 +48,7 @@ public final class Scrubber implements RegionScrub {
   private static final long WRITE_PLACE_MS = 30_000;
 
   private static final long AFTER_FAILURE_MS = 10_000;
+  private static final long FLUSH_WAIT_MS = 30_000;
 
   /** During a round, the sizes of all files are added up this often. */
   private static final long MEASURE_MS = 60_000;
@@ -211,7 +214,19 @@ public final class Scrubber implements RegionScrub {
     }
   }
 
+  /** A received file can be repaired only once it is in the manifest. */
+  private static void listLoadedFiles(RegionReplica replica) {
+    long durableIndex = replica.store().durable().index();
+    try (RegionView view = replica.store().view()) {
+      if (!replica.leads() || view.files().stream().allMatch(file -> file.end() <= durableIndex)) {
+        return;
+      }
+    }
+    NodeRuntime.orAfter(FLUSH_WAIT_MS, null, replica.flush()).join();
+  }
+
   private ScrubReport report(RegionReplica replica, ScrubJobs.Job job) throws IOException {
+    listLoadedFiles(replica);
     int files = 0;
     int corruptCount = 0;
     long bytes = 0;
