@@ -20,7 +20,8 @@ public record Loss(Cause cause, long pipe, long after, long last, TimeRange time
     FREED("the receiver lacks points that the sender has already freed"),
     UNSELECTED(
         "the restored receiver lacks points that are no longer selected, which FETCH SENDERS can return for seven days"),
-    CORRUPT("a repair gave up the unreadable points of a corrupt file");
+    CORRUPT("a repair gave up the unreadable points of a corrupt file"),
+    RESET("the reset of a log has skipped a missing or corrupt file");
 
     private final String text;
 

@@ -1,5 +1,6 @@
 package io.sluice.datanode.replication;
 
+import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.datanode.replication.group.LogRemedy;
 import io.sluice.datanode.replication.group.LogSalvage;
@@ -41,7 +42,7 @@ final class LogReset {
   }
 
   /** Resets the log if its signal file exists. The file is deleted last, so a crash repeats it. */
-  void runIfRequested(UUID id, RegionMember self) throws IOException {
+  void runIfRequested(UUID id, RegionMember self, ClusterFeatures features) throws IOException {
     Path folder = folders.folder(id);
     Path signal = LogRemedy.resetSignal(folder);
     if (!Files.exists(signal)) {
@@ -50,7 +51,7 @@ final class LogReset {
     if (!Manifest.existsIn(folder) && !hasDataFiles(folder)) {
       stores.create(folder, id, "");
     }
-    TermIndex start = LogSalvage.run(id, folder, folders.log(id), stores);
+    TermIndex start = LogSalvage.run(id, folder, folders.log(id), stores, features);
     Path discarded = folders.logs().resolveSibling("discarded");
     if (Files.exists(folders.log(id))) {
       Path target = Files.createDirectories(discarded).resolve(id + "-" + start.getIndex());

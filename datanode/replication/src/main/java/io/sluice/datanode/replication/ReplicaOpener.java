@@ -76,7 +76,8 @@ record ReplicaOpener(
     RegionMember self =
         new RegionMember(options.nodeId(), options.host(), Math.max(1, options.raftPort()));
     ReplicaFolders folders = disks.of(id).folders();
-    new LogReset(folders, stores, incarnations, raft).runIfRequested(id, self);
+    new LogReset(folders, stores, incarnations, raft)
+        .runIfRequested(id, self, shared.features().get());
     if (!folders.unfinished(id)) {
       return true;
     }

@@ -9,7 +9,10 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.raft.log.Segment;
+import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.EpochHistory;
+import io.sluice.common.sync.Source;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.replication.group.LogRemedy;
 import io.sluice.datanode.replication.group.SharedRegions;
 import io.sluice.datanode.replication.hosts.DirectPeers;
@@ -23,6 +26,7 @@ import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.region.store.IncomingImage;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -32,6 +36,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.apache.tsfile.enums.TSDataType;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,6 +44,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** Nodes whose {@code raft/} and {@code regions/} directories contradict each other. */
@@ -257,6 +263,39 @@ class LogDisagreementTest {
     restart(1);
 
     assertHolds(1, log, 1L, 2L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aResetRecordsASkippedFileUnlessItsSenderWillMissIt(boolean pipeDropped) throws Exception {
+    startSharedLog(1);
+    var source = new Source(new UUID(3, 3), new UUID(4, 4));
+    for (long time : List.of(5L, 6L)) {
+      Path staged = groups.leading(unflushed).stagingFolder().resolve("at" + time);
+      Files.write(staged, ByteBuffer.allocate(16).putLong(time).putLong(time).array());
+      var load =
+          new LogEntry.LoadFile(
+              source,
+              groups.leading(unflushed).image().appliedPositions().get(source),
+              new AppliedPosition(1, 1, time),
+              "at" + time,
+              Files.size(staged),
+              DurableFiles.crc32c(staged),
+              List.of(Writes.series(DEVICE, "s", TSDataType.INT64)),
+              new TimeRange(time, time));
+      groups.apply(unflushed, leader -> leader.propose(load));
+    }
+    if (pipeDropped) {
+      groups.apply(unflushed, leader -> leader.propose(new LogEntry.ForgetSource(source, 1)));
+    }
+    cluster.node(1).stop();
+    DurableFiles.deleteTree(regionFolder(unflushed));
+
+    reset(1);
+    write(unflushed, 9);
+    assertThat(groups.leading(unflushed).image().removals().losses())
+        .hasSize(pipeDropped ? 1 : 0)
+        .allMatch(loss -> loss.times().equals(new TimeRange(5, 6)));
   }
 
   private void startNodes(int... nodes) throws Exception {

@@ -339,7 +339,7 @@ public final class RegionSource implements SourceRegion {
   public void checkpointed(long pipeNumber, UUID receiver, long position) {
     long completeTo = completeTo(pipeNumber, position);
     releaseRows(pipeNumber, completeTo);
-    if (Planner.hasPassedEcho(region.image(), pipeNumber, receiver, completeTo)) {
+    if (Planner.mustRecordDelivery(region.image(), pipeNumber, receiver, completeTo)) {
       region.propose(new LogEntry.SetDelivery(pipeNumber, new Delivery(receiver, completeTo)));
     }
     PassedRanges.atCheckpoint(region.image(), pipeNumber, completeTo).ifPresent(region::propose);

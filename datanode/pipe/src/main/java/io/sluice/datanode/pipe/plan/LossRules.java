@@ -2,6 +2,7 @@ package io.sluice.datanode.pipe.plan;
 
 import io.sluice.common.feature.Feature;
 import io.sluice.common.time.TimeRange;
+import io.sluice.storage.region.DroppedPipe;
 import io.sluice.storage.region.FreedRange;
 import io.sluice.storage.region.Loss;
 import io.sluice.storage.region.Removals;
@@ -46,7 +47,9 @@ final class LossRules {
     return Stream.concat(outlook.facts.freed().stream(), skippedHistory())
         .filter(
             range ->
-                (range.pipes().contains(wanted.pipeNumber()) && hasGoneBack(range))
+                (range.pipes().contains(wanted.pipeNumber())
+                        ? hasGoneBack(range)
+                        : hasLostInherited(range))
                     || wasNeverDelivered(range))
         .map(
             range ->
@@ -63,16 +66,35 @@ final class LossRules {
 
   private boolean hasGoneBack(FreedRange range) {
     long deliveredTo = Math.max(outlook.position, wanted.deliveredTo());
-    // Only the position shows that one of several receiving regions has lost data. But it also
-    // goes back after a restore of the sender, lags until the next checkpoint, and starts anew with
-    // each pipe.
-    boolean inherited = wanted.pipeNumber() > 1 && deliveredTo <= outlook.facts.baseline().index();
-    long has =
-        range.checkpointed() && wanted.lostAfter() == 0 && !inherited
-            ? outlook.position
-            : deliveredTo;
+    long has = range.checkpointed() && positionIsProof() ? outlook.position : deliveredTo;
     return has < Math.min(range.last(), outlook.image.lastDataIndex())
         || outlook.deferrals.gaps().stream().anyMatch(gap -> owes(gap, range, deliveredTo));
+  }
+
+  /** A predecessor had delivered the range, and a checkpoint of this pipe had passed it. */
+  private boolean hasLostInherited(FreedRange range) {
+    return positionIsProof()
+        && outlook.position < range.last()
+        && range.last()
+            <= Outlook.recordedDelivery(outlook.image, wanted.pipeNumber(), wanted.receiver())
+        && predecessors().anyMatch(pipe -> range.pipes().contains(pipe.number()));
+  }
+
+  /**
+   * Only the position shows that one of several receiving regions has lost data. But it also goes
+   * back after a restore of the sender, and starts again with each pipe.
+   */
+  private boolean positionIsProof() {
+    return wanted.lostAfter() == 0
+        && (wanted.pipeNumber() == 1
+            || Math.max(outlook.position, wanted.deliveredTo()) > outlook.facts.baseline().index());
+  }
+
+  private Stream<DroppedPipe> predecessors() {
+    return removals.dropped().stream()
+        .filter(
+            pipe ->
+                pipe.destination() == wanted.destination() && pipe.number() < wanted.pipeNumber());
   }
 
   private static boolean owes(Gap gap, FreedRange range, long position) {
@@ -87,13 +109,7 @@ final class LossRules {
 
   private boolean wasNeverDelivered(FreedRange range) {
     return beginsAfterAnotherPipe()
-        && (wanted.deliveredTo() > 0
-            || removals.dropped().stream()
-                .anyMatch(
-                    pipe ->
-                        pipe.destination() == wanted.destination()
-                            && pipe.number() < wanted.pipeNumber()
-                            && pipe.owed(range)))
+        && (wanted.deliveredTo() > 0 || predecessors().anyMatch(pipe -> pipe.owed(range)))
         && (wanted.deliveredTo() < Math.min(range.last(), outlook.facts.baseline().lastDataIndex())
             || removals.passed().stream()
                 .anyMatch(one -> one.affects(range, wanted.deliveredTo())));

@@ -10,6 +10,7 @@ import io.sluice.storage.region.image.RegionImage;
 import io.sluice.sync.sender.port.Wanted;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,12 +48,13 @@ final class Outlook {
    * restored.
    */
   static long returnedTo(RegionImage image, long position, Wanted wanted, long deliveredTo) {
-    Delivery passed = image.deliveries().get(wanted.pipeNumber());
-    boolean lost =
-        passed != null
-            && passed.receiver().equals(wanted.receiver())
-            && Math.max(position, Math.max(deliveredTo, wanted.lostAfter())) < passed.index();
-    return lost ? passed.index() : 0;
+    long passed = recordedDelivery(image, wanted.pipeNumber(), wanted.receiver());
+    return Math.max(position, Math.max(deliveredTo, wanted.lostAfter())) < passed ? passed : 0;
+  }
+
+  static long recordedDelivery(RegionImage image, long pipeNumber, UUID receiver) {
+    Delivery passed = image.deliveries().get(pipeNumber);
+    return passed != null && passed.receiver().equals(receiver) ? passed.index() : 0;
   }
 
   /**

@@ -2,8 +2,9 @@ package io.sluice.datanode.pipe.plan;
 
 import io.sluice.common.sync.Route;
 import io.sluice.common.time.TimeRange;
+import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.DeletionAt;
-import io.sluice.storage.region.Delivery;
+import io.sluice.storage.region.FreedRange;
 import io.sluice.storage.region.MemoryRows;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.image.ClientDeletions;
@@ -13,6 +14,7 @@ import io.sluice.sync.sender.port.Wanted;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Decides what a pipe sends next of a region. Files, streamed rows and the simulations all use it.
@@ -73,15 +75,23 @@ public final class Planner {
         : Optional.empty();
   }
 
-  /** Returns whether to record that a pipe has passed more of the receiver's own files. */
-  public static boolean hasPassedEcho(
+  /**
+   * Returns whether a pipe has passed more of the receiver's own files, or of the ranges that were
+   * freed before its creation.
+   */
+  public static boolean mustRecordDelivery(
       RegionImage image, long pipeNumber, UUID receiver, long position) {
-    Delivery passed = image.deliveries().get(pipeNumber);
-    long recorded = passed != null && passed.receiver().equals(receiver) ? passed.index() : 0;
-    return image.files().stream()
-        .anyMatch(
-            file ->
-                recorded < file.end() && file.end() <= position && file.route().passes(receiver));
+    long recorded = Outlook.recordedDelivery(image, pipeNumber, receiver);
+    long historyEnd = image.baselines().getOrDefault(pipeNumber, Baseline.NONE).index();
+    return Stream.concat(
+            image.files().stream()
+                .filter(file -> file.route().passes(receiver))
+                .map(SealedFile::end),
+            image.removals().freed().stream()
+                .filter(range -> !range.pipes().contains(pipeNumber))
+                .map(FreedRange::last)
+                .filter(last -> last <= historyEnd))
+        .anyMatch(end -> recorded < end && end <= position);
   }
 
   /**

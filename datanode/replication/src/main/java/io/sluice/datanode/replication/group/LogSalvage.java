@@ -1,14 +1,18 @@
 package io.sluice.datanode.replication.group;
 
+import io.sluice.common.feature.ClusterFeatures;
+import io.sluice.common.feature.Feature;
 import io.sluice.common.raft.log.LogEntries;
+import io.sluice.common.time.WallClock;
 import io.sluice.datanode.replication.log.NewLeaderEntry;
 import io.sluice.datanode.replication.replica.EntryApplier;
 import io.sluice.datanode.replication.replica.RegionStores;
+import io.sluice.storage.region.Loss;
 import io.sluice.storage.region.RegionRefusedException;
+import io.sluice.storage.region.Removals;
 import io.sluice.storage.region.entry.EntryBatch;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.RegionImage;
-import io.sluice.storage.region.store.MissingFiles;
 import io.sluice.storage.region.store.RegionStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -19,6 +23,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -52,9 +57,9 @@ public final class LogSalvage {
   private long termMax;
   private long indexMax;
 
-  private record Region(RegionStore store, EntryApplier applier) {
-    Region(RegionStore store) {
-      this(store, new EntryApplier());
+  private record Region(RegionStore store, EntryApplier applier, SkippedLoads skipped) {
+    Region(RegionStore store, SkippedLoads skipped) {
+      this(store, new EntryApplier(), skipped);
     }
   }
 
@@ -73,14 +78,16 @@ public final class LogSalvage {
    * @param log contains the Raft log; it may be missing, and it is not changed
    * @return the term and index of all manifests, where a new log must start
    */
-  public static TermIndex run(UUID id, Path folder, Path log, RegionStores stores)
+  public static TermIndex run(
+      UUID id, Path folder, Path log, RegionStores stores, ClusterFeatures features)
       throws IOException {
-    try (RegionStore logStore = stores.open(folder, id, MissingFiles.NOWHERE)) {
+    var skipped = new SkippedLoads();
+    try (RegionStore logStore = stores.open(folder, id, skipped)) {
       LogSalvage salvage = new LogSalvage(stores, logStore);
       try {
-        salvage.openRegions(id);
+        salvage.openRegions(id, skipped);
         LogEntries.forEach(log, salvage::replay);
-        return salvage.flushAll();
+        return salvage.flushAll(features);
       } finally {
         for (Region region : salvage.regions.values()) {
           region.store().close();
@@ -89,10 +96,10 @@ public final class LogSalvage {
     }
   }
 
-  private void openRegions(UUID logId) throws IOException {
+  private void openRegions(UUID logId, SkippedLoads skipped) throws IOException {
     see(logStore.durable().term(), logStore.durable().index());
     if (folders == null) {
-      regions.put(logId, new Region(logStore));
+      regions.put(logId, new Region(logStore, skipped));
       return;
     }
     for (UUID id : folders.present()) {
@@ -109,8 +116,9 @@ public final class LogSalvage {
   }
 
   private void open(UUID id) throws IOException {
-    RegionStore store = stores.open(folders.of(id), id, MissingFiles.NOWHERE);
-    regions.put(id, new Region(store));
+    var skipped = new SkippedLoads();
+    RegionStore store = stores.open(folders.of(id), id, skipped);
+    regions.put(id, new Region(store, skipped));
     see(store.durable().term(), store.durable().index());
   }
 
@@ -169,6 +177,9 @@ public final class LogSalvage {
       return;
     }
     try {
+      for (EntryApplier.Logged entry : entries) {
+        region.skipped().replayed(at.getIndex(), entry.bytes());
+      }
       region.applier().apply(region.store(), at, entries);
     } catch (IOException e) {
       LOG.warn("Region {}: the reset skips log entry {}: {}", id, at.getIndex(), e.getMessage());
@@ -176,7 +187,7 @@ public final class LogSalvage {
     flush(region.store());
   }
 
-  private TermIndex flushAll() throws IOException {
+  private TermIndex flushAll(ClusterFeatures features) throws IOException {
     TermIndex end = TermIndex.valueOf(termMax + GAP, indexMax + GAP);
     Map<UUID, Long> flushed = new HashMap<>();
     for (Map.Entry<UUID, Region> each : regions.entrySet()) {
@@ -184,6 +195,11 @@ public final class LogSalvage {
       RegionImage image = store.image();
       // The new epoch tells a pipe's receiver that the history differs from here on.
       store.apply(end.getTerm(), Math.max(0, image.index()) + 1, NewLeaderEntry.draw(), null);
+      Optional<Loss> loss = each.getValue().skipped().loss(image);
+      if (loss.isPresent() && features.supports(Feature.REMOVAL_RECORDS)) {
+        Removals removals = Removals.of(loss.get().foundAt(WallClock.SYSTEM.nowMs()));
+        store.apply(end.getTerm(), end.getIndex() - 1, new LogEntry.RecordRemovals(removals), null);
+      }
       store.apply(end.getTerm(), end.getIndex(), new LogEntry.Seal(), null);
       flush(store);
       flushed.put(each.getKey(), end.getIndex());
