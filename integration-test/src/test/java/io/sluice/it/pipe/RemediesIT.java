@@ -117,6 +117,8 @@ class RemediesIT {
   @Order(4)
   void aFetchFromTheMiddleOfAWindowLeavesItsSummaryAlone() throws Exception {
     cloud.run(
+        "CREATE DATABASE root.site.raw",
+        "CREATE DATABASE root.site.summary",
         "INSERT INTO root.site.raw.d(time, v) VALUES (10000, 1), (14000, 1), (16000, 1), (20000, 1), (24000, 1)",
         "INSERT INTO root.site.summary.d(time, v) VALUES (10000, 3)");
     NodeStatements.run(

@@ -138,7 +138,7 @@ public final class MisleadingTimes {
     }
     Matcher date = OTHER_DATE.matcher(text);
     return date.lookingAt()
-        ? Optional.of(note.formatted(date.group("date"), "2026-04-15"))
+        ? Optional.of(note.formatted(date.group("date"), "2026-04-01"))
         : Optional.empty();
   }
 }

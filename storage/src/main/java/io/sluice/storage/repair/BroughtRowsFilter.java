@@ -28,6 +28,7 @@ final class BroughtRowsFilter {
   private final FileDamage damage;
   private final LongPredicate replaced;
   private long disputed;
+  private long undeleted;
 
   BroughtRowsFilter(
       RegionReader reader, RegionView view, FileDamage damage, Fingerprints replaced) {
@@ -37,9 +38,18 @@ final class BroughtRowsFilter {
     this.replaced = replaced.lookup();
   }
 
-  /** Returns the number of omitted points that may have overwritten those of another writer. */
-  long disputed() {
-    return disputed;
+  /** Describes the points of which it is unknown whether the corrupt file had them. */
+  String doubts() {
+    return sentence(
+            disputed,
+            "were left out, because another writer has a value there; REPAIR PIPE would now overwrite it")
+        + sentence(
+            undeleted,
+            "lie in times that a client here had deleted before this file arrived; delete them again if necessary");
+  }
+
+  private static String sentence(long points, String predicate) {
+    return points == 0 ? "" : "%,d points of the sender %s. ".formatted(points, predicate);
   }
 
   /** Returns the times of a series that need no replacement. */
@@ -68,8 +78,8 @@ final class BroughtRowsFilter {
 
   /**
    * Returns the times at which the sender's rows would undo an edit from before the corrupt file.
-   * Another writer's value always stays, because it exists nowhere else. A deletion stays if it is
-   * known to have removed the same point.
+   * Another writer's value always stays, because it exists nowhere else. A deletion does not,
+   * because the file can have come from a repair that has undone it.
    */
   List<TimeRange> edited(RegionView brought, SeriesInfo series, UUID sender)
       throws StatusException {
@@ -94,12 +104,14 @@ final class BroughtRowsFilter {
       while (points.next()) {
         long time = points.time();
         Object other = others.valueAt(time);
-        boolean repeated =
-            (other != null || deleted.touch(new TimeRange(time, time)))
-                && (points.value().equals(own.valueAt(time))
-                    || replaced.test(Fingerprints.of(sender, series.key(), time, points.value())));
-        omitted.add(time, repeated || other != null);
-        disputed += other != null && !repeated && !other.equals(points.value()) ? 1 : 0;
+        omitted.add(time, other != null);
+        if (other == null) {
+          undeleted += deleted.touch(new TimeRange(time, time)) ? 1 : 0;
+        } else if (!points.value().equals(other)
+            && !points.value().equals(own.valueAt(time))
+            && !replaced.test(Fingerprints.of(sender, series.key(), time, points.value()))) {
+          disputed++;
+        }
       }
     }
     return omitted.finish();

@@ -99,11 +99,6 @@ public final class CorruptFileReplacement {
                 + draft.shortfall.describe(precision)
                 + "; any values that they had overwritten are visible again. ";
       }
-      if (draft.disputed > 0) {
-        lost +=
-            "%,d points of the sender were left out, because another writer has a value there; REPAIR PIPE would now overwrite it. "
-                .formatted(draft.disputed);
-      }
       Path kept = region.replaceCorrupt(corrupt, draft.file);
       for (BroughtRows rows : brought) {
         if (rows.stagedName() != null) {
@@ -114,7 +109,11 @@ public final class CorruptFileReplacement {
           Repaired.State.DONE,
           "%s%,d readable points and %,d points from the sender have replaced corrupt file %s. The corrupt file is kept as %s"
               .formatted(
-                  lost, draft.readable, draft.points - draft.readable, corrupt.path(), kept));
+                  lost + draft.doubts,
+                  draft.readable,
+                  draft.points - draft.readable,
+                  corrupt.path(),
+                  kept));
     } finally {
       for (Path path : temporary) {
         Files.deleteIfExists(path);
@@ -127,7 +126,7 @@ public final class CorruptFileReplacement {
    * corrupt file.
    */
   private record Draft(
-      Optional<SealedFile> file, long points, long readable, long disputed, Shortfall shortfall) {}
+      Optional<SealedFile> file, long points, long readable, String doubts, Shortfall shortfall) {}
 
   private Draft draft(
       LocalRegion region,
@@ -172,7 +171,7 @@ public final class CorruptFileReplacement {
           made,
           facts.map(Facts::points).orElse(0L),
           readable.map(Facts::points).orElse(0L),
-          filter.disputed(),
+          filter.doubts(),
           Shortfall.of(
               damage,
               scans,

@@ -305,7 +305,7 @@ class CorruptReceiverTest extends ConnectedClusters {
   }
 
   @Test
-  void anEarlierDeletionAtTheReceiverStaysButARewrittenPointReturns() throws Exception {
+  void pointsInTheTimesOfAnEarlierDeletionAreKeptAndCounted() throws Exception {
     run(1);
     edge.write(points("root.v.d0", 1, 10, 11), "root.v.d0");
     shipped();
@@ -313,12 +313,14 @@ class CorruptReceiverTest extends ConnectedClusters {
     edge.write(points("root.v.d0", 5, 0, 11, 99), "root.v.d0");
     edge.flush();
     await().atMost(PATIENCE).until(() -> cloud.points().size() == 3);
-    Map<String, String> before = cloud.points();
     cloud.flush();
 
     rot(files().stream().filter(file -> file.times().last() == 99).findFirst().orElseThrow());
-    assertThat(bringBack()).extracting(Repaired::state).containsExactly(Repaired.State.DONE);
-    assertThat(cloud.points()).isEqualTo(before);
+    assertThat(bringBack())
+        .singleElement()
+        .asString()
+        .contains("DONE", "2 points of the sender lie in times");
+    assertThat(cloud.points()).isEqualTo(edge.points());
   }
 
   @Test
