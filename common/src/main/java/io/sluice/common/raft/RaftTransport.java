@@ -89,7 +89,9 @@ public final class RaftTransport implements AutoCloseable {
       }
       RaftLog log = division.getRaftLog();
       RaftStatus.Role following =
-          info.getLeaderId() == null ? RaftStatus.Role.LEADERLESS : RaftStatus.Role.FOLLOWER;
+          info.isFollower() && hearsLeader(division)
+              ? RaftStatus.Role.FOLLOWER
+              : RaftStatus.Role.LEADERLESS;
       return new RaftStatus(
           true,
           votes(division.getRaftConf(), server.getId()),
@@ -103,6 +105,16 @@ public final class RaftTransport implements AutoCloseable {
     } catch (IOException | IllegalStateException e) {
       return RaftStatus.CLOSED;
     }
+  }
+
+  /**
+   * While an append is unfinished, Ratis holds no election, and keeps the name of a dead leader.
+   */
+  private static boolean hearsLeader(RaftServer.Division division) {
+    DivisionInfo info = division.getInfo();
+    return info.getLeaderId() != null
+        && info.getRoleInfoProto().getFollowerInfo().getLeaderInfo().getLastRpcElapsedTimeMs()
+            <= division.properties().maxRpcTimeoutMs();
   }
 
   /** Ratis starts a member that is being added without an election timer. */

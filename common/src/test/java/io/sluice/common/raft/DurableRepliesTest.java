@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.net.NodeTls;
+import io.sluice.common.raft.core.RaftStatus;
 import io.sluice.common.raft.log.Segment;
 import io.sluice.common.raft.log.VoteAndMembers;
 import java.io.IOException;
@@ -121,6 +122,23 @@ class DurableRepliesTest {
     assertThat(repeated.getResult()).isEqualTo(AppendResult.INCONSISTENCY);
     votersDisk.complete(null);
     assertThat(first.get(30, TimeUnit.SECONDS).getResult()).isEqualTo(AppendResult.SUCCESS);
+  }
+
+  @Test
+  void aFollowerWithAnUnfinishedAppendReportsASilentLeader() throws Exception {
+    RaftServer leader = server("candidate", 600_000, false);
+    RaftServer voter = server("voter", 600_000, false);
+    found(leader, voter);
+    votersDisk = new CompletableFuture<>();
+    resources.push(() -> votersDisk.complete(null));
+    var reply = appendFirstEntry(leader, peer(voter));
+    await().until(() -> voter.getDivision(id).getRaftLog().getNextIndex() == 1);
+
+    try (var transport = new RaftTransport(peer -> Optional.empty(), NodeTls.OFF)) {
+      await().until(() -> transport.status(voter, id).role() == RaftStatus.Role.LEADERLESS);
+    }
+    assertThat(voter.getDivision(id).getInfo().getLeaderId()).isEqualTo(leader.getId());
+    assertThat(reply).isNotDone();
   }
 
   private CompletableFuture<AppendEntriesReplyProto> appendFirstEntry(
