@@ -7,6 +7,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.sluice.common.FormatPage;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.path.PathPattern;
@@ -19,6 +20,7 @@ import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.HeartbeatInterval;
 import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.sync.PipeCondition;
+import io.sluice.common.sync.PipeId;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.Route;
@@ -41,6 +43,10 @@ import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.ttl.DatabaseTtl;
 import io.sluice.common.ttl.ExpiryCutoffs;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -392,5 +398,52 @@ class FrameBytesTest {
     Object read = channel.readInbound();
     assertThat(read).as(what).isNull();
     channel.finishAndReleaseAll();
+  }
+
+  /** The types that the golden file lacks. */
+  private static List<Frame> furtherSamples() {
+    var series =
+        new StoredSeries(
+            "root.a.d", "s", true, TSDataType.INT32, TSEncoding.PLAIN, CompressionType.LZ4);
+    var times = new TimeRange(5, 6);
+    ByteBuffer content = ByteBuffer.wrap(new byte[] {1, 2});
+    return List.of(
+        new Frame.RowsOffered(),
+        new Frame.RowsAccepted(List.of(1L, 2L)),
+        new Frame.RowPart(content),
+        new Frame.RowRange(1, 2, 3, 4, content),
+        new Frame.Checkpointed(1),
+        new Frame.CurrentPipes(List.of(new PipeId(1, 2))),
+        new Frame.LogHistory(new EpochHistory(List.of(new EpochHistory.Span(1, 2))), 3),
+        new Frame.LostAfter(1),
+        new Frame.SeriesWanted("root.a", "root.a.d.s"),
+        new Frame.Series(List.of(series), true),
+        new Frame.PointsWanted(series, times),
+        new Frame.Points(content, true),
+        new Frame.UnselectedWanted(
+            new Frame.Asker(SOURCE, 3, "root.a"),
+            new CorruptFile(CLUSTER, 1, 2, 3, times),
+            PathPrefix.parse("root.e"),
+            List.of(PathPattern.parse("root.a.**"))),
+        new Frame.Unselected(1));
+  }
+
+  @Test
+  void eachTypeHasACodecAndAVersion() throws IOException {
+    List<Frame> all = new ArrayList<>(samples().values());
+    all.addAll(furtherSamples());
+    FormatPage.assertEachTypeHasASample(Frame.class, all);
+    FormatPage page = FormatPage.read("sync-frames.md");
+    for (Frame frame : all) {
+      var bytes = new ByteArrayOutputStream();
+      FrameBody.write(frame, new DataOutputStream(bytes));
+      var in = new DataInputStream(new ByteArrayInputStream(bytes.toByteArray()));
+      assertThat(FrameBody.read(page.kind(FrameBody.type(frame)).number(), in)).isEqualTo(frame);
+      assertThat(in.available()).isZero();
+    }
+    page.assertNoOtherKindIsRead(
+        type -> FrameBody.read(type, new DataInputStream(new ByteArrayInputStream(new byte[64]))),
+        "unknown frame type");
+    page.assertVersions(Opening.VERSION_6, 79, Opening.VERSION);
   }
 }

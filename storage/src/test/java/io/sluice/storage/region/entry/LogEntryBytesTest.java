@@ -3,6 +3,8 @@ package io.sluice.storage.region.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.common.FormatPage;
+import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.Coverage;
@@ -10,17 +12,24 @@ import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.Overlap;
 import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.sync.PipeSelection;
+import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
+import io.sluice.common.sync.SourceHistory;
+import io.sluice.common.sync.StoredSeries;
+import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.common.time.TimeRange;
+import io.sluice.storage.point.PropertyUpdate;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesProperties;
 import io.sluice.storage.point.SeriesSpec;
+import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.Deletion;
 import io.sluice.storage.region.DeletionEffect;
+import io.sluice.storage.region.Delivery;
 import io.sluice.storage.region.DroppedPipe;
 import io.sluice.storage.region.Fingerprints;
 import io.sluice.storage.region.FreedRange;
@@ -28,8 +37,12 @@ import io.sluice.storage.region.Loss;
 import io.sluice.storage.region.PassedRange;
 import io.sluice.storage.region.Removals;
 import io.sluice.storage.region.Resend;
+import io.sluice.storage.region.SelectionStep;
+import io.sluice.storage.region.TypeChange;
 import io.sluice.storage.region.UnsentDrop;
 import io.sluice.storage.region.Writes;
+import io.sluice.storage.region.defer.Deferral;
+import io.sluice.storage.region.defer.PriorityClass;
 import io.sluice.storage.region.entry.LogEntry.AlterSeries;
 import io.sluice.storage.region.entry.LogEntry.Compact;
 import io.sluice.storage.region.entry.LogEntry.CreateSeries;
@@ -75,7 +88,7 @@ class LogEntryBytesTest {
     return new SeriesSpec(name, type, TSEncoding.GORILLA, CompressionType.SNAPPY);
   }
 
-  /** One of every kind. */
+  /** The entries of the golden file. */
   private static Map<String, LogEntry> samples() {
     Map<String, LogEntry> all = new LinkedHashMap<>();
     all.put(
@@ -434,5 +447,61 @@ class LogEntryBytesTest {
                 + "00000001%016x%016x%016x".formatted(13, 14, 15)
                 + "00000001%016x%016x%016x%016x%016x".formatted(16, 17, 18, 19, 20));
     assertThat(LogEntryBytes.decode(ByteBuffer.wrap(bytes))).isEqualTo(entry);
+  }
+
+  private static List<LogEntry> furtherSamples() {
+    SeriesInfo series = Writes.series("root.v.d0", "a", TSDataType.INT64);
+    var times = new TimeRange(5, 6);
+    var stored =
+        new StoredSeries(
+            "root.v.d0", "a", false, TSDataType.INT64, TSEncoding.PLAIN, CompressionType.LZ4);
+    var rows =
+        new LogEntry.LoadRows(
+            SOURCE,
+            Route.HERE,
+            null,
+            RECORD,
+            List.of(new SeriesPoints(stored, new long[] {1}, new long[] {2}, 1)));
+    return List.of(
+        rows,
+        new LogEntry.Received(new Overlap(9, 2, List.of()), true, rows),
+        new LogEntry.SetDataType(new TypeChange("root.v.d0", series.spec(), Route.HERE)),
+        new LogEntry.StartPropertyJournal(),
+        new LogEntry.LoadProperties(
+            SOURCE,
+            new PropertyPosition(1, 2, 3, 4),
+            new PropertyPosition(1, 5, 6, 4),
+            List.of(new PropertyUpdate(series, List.of()))),
+        new LogEntry.Restricted(
+            List.of(PathPattern.parse("root.v.**")), samples().get("InsertRows")),
+        new LogEntry.TrackSource(SOURCE, 1, times),
+        new LogEntry.WriteSourceHistory(SOURCE, SourceHistory.NONE.withIndexes(2, 1), 3),
+        new LogEntry.SetBaseline(1, new Baseline(4, 2, 3, 5, true)),
+        new LogEntry.SetDelivery(1, new Delivery(SOURCE.clusterId(), 2)),
+        new LogEntry.AddSelectionStep(1, 5, new SelectionStep(4, 2, 3, times)),
+        new LogEntry.ChangeDeferrals(1, new Deferral.Defer(2, 3, List.of(PriorityClass.ALL), true)),
+        new LogEntry.RemoveDeleted(1),
+        new LogEntry.ExpirePoints(1, 2, 3),
+        new LogEntry.ExpireDevices(1, 2, new TreeSet<>(List.of("root.v.d0"))),
+        new LogEntry.RecordRemovals(Removals.ofFetchFrom(1)));
+  }
+
+  @Test
+  void eachTypeHasACodecAndALevel() throws Exception {
+    List<LogEntry> all = new ArrayList<>(samples().values());
+    all.addAll(furtherSamples());
+    FormatPage.assertEachTypeHasASample(LogEntry.class, all);
+    FormatPage page = FormatPage.read("log-entry.md");
+    for (LogEntry entry : all) {
+      byte[] bytes = LogEntryBytes.encode(entry);
+      assertThat(page.kind(bytes[3]).name()).isEqualTo(entry.getClass().getSimpleName());
+      assertThat(LogEntryBytes.decode(ByteBuffer.wrap(bytes)))
+          .hasSameClassAs(entry)
+          .usingRecursiveComparison()
+          .isEqualTo(entry);
+    }
+    page.assertNoOtherKindIsRead(
+        kind -> EntryBodyReader.read(kind, ByteBuffer.allocate(64)), "of unknown kind");
+    page.assertVersions(5, 39, FeatureLevels.SUPPORTED);
   }
 }

@@ -126,7 +126,7 @@ class ManifestTest {
         new Change.Advanced(3, 30, 29));
   }
 
-  private static SourceCheckpoint checkpoint(long position) {
+  static SourceCheckpoint checkpoint(long position) {
     return new SourceCheckpoint(
         SOURCE,
         1,

@@ -8,6 +8,7 @@ import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.defer.Deferral;
 import io.sluice.storage.region.entry.LogEntry;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -15,69 +16,39 @@ import java.util.Optional;
  * rather than Refused, so that a pipe retries until the upgrade is complete.
  */
 public final class EntryFeatures {
+  /**
+   * The types that were added after 0.1.0. A test compares them with {@code
+   * docs/formats/log-entry.md}.
+   */
+  private static final Map<Class<?>, Feature> BY_TYPE =
+      Map.ofEntries(
+          Map.entry(LogEntry.AlterSeries.class, Feature.SERIES_PROPERTIES),
+          Map.entry(LogEntry.DropUnsent.class, Feature.DROP_OLDEST),
+          Map.entry(LogEntry.Restricted.class, Feature.RESTRICTED_ENTRIES),
+          Map.entry(LogEntry.AddSelectionStep.class, Feature.PIPE_SCOPES),
+          Map.entry(LogEntry.StartPropertyJournal.class, Feature.REPLICATED_PROPERTIES),
+          Map.entry(LogEntry.LoadProperties.class, Feature.REPLICATED_PROPERTIES),
+          Map.entry(LogEntry.ExpireDevices.class, Feature.TTL_RULES),
+          Map.entry(LogEntry.LoadRows.class, Feature.STREAMED_ROWS),
+          Map.entry(LogEntry.WriteSourceHistory.class, Feature.SOURCE_HISTORIES),
+          Map.entry(LogEntry.SetBaseline.class, Feature.REPLICATED_BASELINES),
+          Map.entry(LogEntry.SetDelivery.class, Feature.IOTDB_RECEIVERS),
+          Map.entry(LogEntry.ExpirePoints.class, Feature.DURABLE_FILE_ORDERS),
+          Map.entry(LogEntry.RemoveDeleted.class, Feature.REMOVAL_OF_DELETED_POINTS),
+          Map.entry(LogEntry.SetDataType.class, Feature.TYPE_CHANGES),
+          Map.entry(LogEntry.Received.class, Feature.RECEIVER_EDITS),
+          Map.entry(LogEntry.TrackSource.class, Feature.RECEIVER_EDITS),
+          Map.entry(LogEntry.ChangeDeferrals.class, Feature.DEFERRED_BACKLOGS),
+          Map.entry(LogEntry.RecordRemovals.class, Feature.REMOVAL_RECORDS));
+
   private EntryFeatures() {}
 
   /** Returns the rejection of an entry whose content needs a feature that the cluster lacks. */
   public static Optional<ApplyResult> rejection(LogEntry entry, ClusterFeatures cluster) {
-    if (entry instanceof LogEntry.AlterSeries
-        || (entry instanceof LogEntry.CreateSeries create
-            && create.series().stream().anyMatch(series -> !series.properties().isEmpty()))) {
-      return unless(Feature.SERIES_PROPERTIES, cluster);
-    }
-    if (entry instanceof LogEntry.WriteCheckpoint write
-        && !write.checkpoint().pipe().subject().isEmpty()) {
-      return unless(Feature.SENDER_CERTIFICATES, cluster);
-    }
-    if (entry instanceof LogEntry.AddSelectionStep) {
-      return unless(Feature.PIPE_SCOPES, cluster);
-    }
-    if (entry instanceof LogEntry.StartPropertyJournal
-        || entry instanceof LogEntry.LoadProperties) {
-      return unless(Feature.REPLICATED_PROPERTIES, cluster);
-    }
-    if (entry instanceof LogEntry.ExpirePoints) {
-      return unless(Feature.DURABLE_FILE_ORDERS, cluster);
-    }
-    if (entry instanceof LogEntry.RemoveDeleted) {
-      return unless(Feature.REMOVAL_OF_DELETED_POINTS, cluster);
-    }
-    if (entry instanceof LogEntry.ExpireDevices) {
-      return unless(Feature.TTL_RULES, cluster);
-    }
-    if (entry instanceof LogEntry.LoadFile load && load.route().isHere()) {
-      return unless(Feature.ATTACHED_FILES, cluster);
-    }
-    if (entry instanceof LogEntry.LoadRows) {
-      return unless(Feature.STREAMED_ROWS, cluster);
-    }
-    if (entry instanceof LogEntry.WriteSourceHistory) {
-      return unless(Feature.SOURCE_HISTORIES, cluster);
-    }
-    if (entry instanceof LogEntry.SetDataType) {
-      return unless(Feature.TYPE_CHANGES, cluster);
-    }
-    if (entry instanceof LogEntry.LoadDeletion load && load.late()) {
-      return unless(Feature.DELIVERY_RECORDS, cluster);
-    }
-    if (entry instanceof LogEntry.TrackSource) {
-      return unless(Feature.RECEIVER_EDITS, cluster);
-    }
-    if (entry instanceof LogEntry.ChangeDeferrals deferrals) {
-      boolean divides =
-          deferrals.change() instanceof Deferral.DeferHistory
-              || deferrals.change() instanceof Deferral.Divide;
-      return unless(divides ? Feature.DIVISIBLE_BACKLOGS : Feature.DEFERRED_BACKLOGS, cluster);
-    }
-    if (entry instanceof LogEntry.RecordRemovals) {
-      return unless(Feature.REMOVAL_RECORDS, cluster);
-    }
-    if (entry instanceof LogEntry.SetBaseline) {
-      return unless(Feature.REPLICATED_BASELINES, cluster);
-    }
-    if (entry instanceof LogEntry.SetDelivery) {
-      return unless(Feature.IOTDB_RECEIVERS, cluster);
-    }
-    return Optional.empty();
+    return ofContent(entry)
+        .or(() -> ofType(entry.getClass()))
+        .flatMap(feature -> unless(feature, cluster))
+        .or(() -> wrapped(entry).flatMap(inner -> rejection(inner, cluster)));
   }
 
   /** Returns the rejection of an encoded entry that is too large for the cluster. */
@@ -88,10 +59,47 @@ public final class EntryFeatures {
         : Optional.empty();
   }
 
+  static Optional<Feature> ofType(Class<?> type) {
+    return Optional.ofNullable(BY_TYPE.get(type));
+  }
+
+  /** Returns the feature of content that is newer than its type. */
+  private static Optional<Feature> ofContent(LogEntry entry) {
+    if (entry instanceof LogEntry.CreateSeries create
+        && create.series().stream().anyMatch(series -> !series.properties().isEmpty())) {
+      return Optional.of(Feature.SERIES_PROPERTIES);
+    }
+    if (entry instanceof LogEntry.WriteCheckpoint write
+        && !write.checkpoint().pipe().subject().isEmpty()) {
+      return Optional.of(Feature.SENDER_CERTIFICATES);
+    }
+    if (entry instanceof LogEntry.LoadFile load && load.route().isHere()) {
+      return Optional.of(Feature.ATTACHED_FILES);
+    }
+    if (entry instanceof LogEntry.LoadDeletion load && load.late()) {
+      return Optional.of(Feature.DELIVERY_RECORDS);
+    }
+    if (entry instanceof LogEntry.ChangeDeferrals deferrals
+        && (deferrals.change() instanceof Deferral.DeferHistory
+            || deferrals.change() instanceof Deferral.Divide)) {
+      return Optional.of(Feature.DIVISIBLE_BACKLOGS);
+    }
+    return Optional.empty();
+  }
+
   private static Optional<ApplyResult> unless(Feature feature, ClusterFeatures cluster) {
     return cluster.supports(feature)
         ? Optional.empty()
         : Optional.of(
             new ApplyResult.Unavailable(StatusCode.UNSUPPORTED, cluster.rejection(feature)));
+  }
+
+  private static Optional<LogEntry> wrapped(LogEntry entry) {
+    if (entry instanceof LogEntry.Restricted restricted) {
+      return Optional.of(restricted.entry());
+    }
+    return entry instanceof LogEntry.Received received
+        ? Optional.of(received.entry())
+        : Optional.empty();
   }
 }
