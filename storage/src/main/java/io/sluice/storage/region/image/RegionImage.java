@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
@@ -567,5 +568,11 @@ public record RegionImage(
           files,
           orders);
     }
+  }
+
+  /** Returns the index up to which a pipe is recorded to have delivered to this receiver, or 0. */
+  public long recordedDelivery(long pipeNumber, UUID receiver) {
+    Delivery delivery = deliveries().get(pipeNumber);
+    return delivery != null && delivery.receiver().equals(receiver) ? delivery.index() : 0;
   }
 }

@@ -394,8 +394,7 @@ public final class RegionSource implements SourceRegion {
 
   @Override
   public long delivered(long pipeNumber, UUID receiver) {
-    Delivery delivery = region.image().deliveries().get(pipeNumber);
-    return delivery != null && delivery.receiver().equals(receiver) ? delivery.index() : 0;
+    return region.image().recordedDelivery(pipeNumber, receiver);
   }
 
   @Override

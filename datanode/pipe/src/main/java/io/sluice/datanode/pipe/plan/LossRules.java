@@ -75,8 +75,7 @@ final class LossRules {
   private boolean hasLostInherited(FreedRange range) {
     return positionIsProof()
         && outlook.position < range.last()
-        && range.last()
-            <= Outlook.recordedDelivery(outlook.image, wanted.pipeNumber(), wanted.receiver())
+        && range.last() <= outlook.image.recordedDelivery(wanted.pipeNumber(), wanted.receiver())
         && predecessors().anyMatch(pipe -> range.pipes().contains(pipe.number()));
   }
 

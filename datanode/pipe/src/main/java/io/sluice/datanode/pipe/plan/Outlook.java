@@ -2,7 +2,6 @@ package io.sluice.datanode.pipe.plan;
 
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesKey;
-import io.sluice.storage.region.Delivery;
 import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.defer.Deferrals;
@@ -10,7 +9,6 @@ import io.sluice.storage.region.image.RegionImage;
 import io.sluice.sync.sender.port.Wanted;
 import java.util.List;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -48,13 +46,8 @@ final class Outlook {
    * restored.
    */
   static long returnedTo(RegionImage image, long position, Wanted wanted, long deliveredTo) {
-    long passed = recordedDelivery(image, wanted.pipeNumber(), wanted.receiver());
+    long passed = image.recordedDelivery(wanted.pipeNumber(), wanted.receiver());
     return Math.max(position, Math.max(deliveredTo, wanted.lostAfter())) < passed ? passed : 0;
-  }
-
-  static long recordedDelivery(RegionImage image, long pipeNumber, UUID receiver) {
-    Delivery passed = image.deliveries().get(pipeNumber);
-    return passed != null && passed.receiver().equals(receiver) ? passed.index() : 0;
   }
 
   /**

@@ -81,7 +81,7 @@ public final class Planner {
    */
   public static boolean mustRecordDelivery(
       RegionImage image, long pipeNumber, UUID receiver, long position) {
-    long recorded = Outlook.recordedDelivery(image, pipeNumber, receiver);
+    long recorded = image.recordedDelivery(pipeNumber, receiver);
     long historyEnd = image.baselines().getOrDefault(pipeNumber, Baseline.NONE).index();
     return Stream.concat(
             image.files().stream()
