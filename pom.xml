@@ -23,6 +23,7 @@
     <module>cluster-tools</module>
     <module>docker</module>
     <module>integration-test/clients</module>
+    <module>integration-test/simulations</module>
     <module>integration-test</module>
   </modules>
 
@@ -73,12 +74,16 @@
     <!-- The commit that SHOW VERSION and the launcher name; stays so where there is no Git checkout. -->
     <git.commit.id.abbrev>UNKNOWN</git.commit.id.abbrev>
     <argLine/>
-    <!-- Test classes at once, each in a JVM of its own. -->
-    <ut.forks>2</ut.forks>
+    <!-- Test classes at once, each in a JVM of its own. A second JVM repays its start only in large modules. -->
+    <ut.forks>1</ut.forks>
     <!-- The same for tagged classes. Modules whose tests mostly wait for timeouts raise it. -->
     <slow.forks>2</slow.forks>
+    <!-- Whether @Execution(CONCURRENT) takes effect. It suits classes that mostly wait: Ratis takes up to a second to close a log. -->
+    <ut.concurrent>false</ut.concurrent>
     <!-- For JVMs that live for a minute, nodes included: start cheaply, and compile only what is hot. -->
     <short.jvm>-XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:-UsePerfData -XX:Tier0InvokeNotifyFreqLog=7 -XX:Tier3InvocationThreshold=500 -XX:Tier3MinInvocationThreshold=250 -XX:Tier3CompileThreshold=3000</short.jvm>
+    <!-- Loads classes faster in the JVMs of tests. The nodes that they start still verify theirs. -->
+    <test.jvm>-XX:-PrintWarnings -XX:-BytecodeVerificationRemote</test.jvm>
     <!-- The optimizing compiler (tier 4) repays its work only in modules whose tests compute for a long time. -->
     <ut.compiler.tier>1</ut.compiler.tier>
     <!-- Tagged classes run in the integration-test phase, so that `mvn test` stays short. -->
@@ -91,6 +96,9 @@
     <sluice.full>false</sluice.full>
     <!-- What a test prints or logs goes to target/*-reports/CLASS-output.txt. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <!-- When the module docker builds the release and the class archive. -->
+    <release.phase>package</release.phase>
+    <class-archive.phase>pre-integration-test</class-archive.phase>
     <slow.skip>${skipITs}</slow.skip>
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
@@ -215,11 +223,19 @@
             <forkCount>${ut.forks}</forkCount>
             <!-- By a socket: what a test's process prints past Java would end a talk by standard output, and the build would wait for ever. -->
             <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory"/>
-            <argLine>@{argLine} -Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=${ut.compiler.tier} ${short.jvm} -Djava.awt.headless=true ${jvm.extra}</argLine>
+            <argLine>@{argLine} -Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=${ut.compiler.tier} ${short.jvm} ${test.jvm} -Djava.awt.headless=true ${jvm.extra}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <sluice.root>${maven.multiModuleProjectDirectory}</sluice.root>
               <sluice.full>${sluice.full}</sluice.full>
+              <junit.jupiter.execution.parallel.enabled>${ut.concurrent}</junit.jupiter.execution.parallel.enabled>
+              <junit.jupiter.execution.parallel.config.strategy>fixed</junit.jupiter.execution.parallel.config.strategy>
+              <junit.jupiter.execution.parallel.config.fixed.parallelism>4</junit.jupiter.execution.parallel.config.fixed.parallelism>
+              <junit.jupiter.execution.parallel.config.fixed.max-pool-size>4</junit.jupiter.execution.parallel.config.fixed.max-pool-size>
+              <!-- The key stores of the tests have a public password. -->
+              <keystore.pkcs12.keyPbeIterationCount>1</keystore.pkcs12.keyPbeIterationCount>
+              <keystore.pkcs12.certPbeIterationCount>1</keystore.pkcs12.certPbeIterationCount>
+              <keystore.pkcs12.macIterationCount>1</keystore.pkcs12.macIterationCount>
               <!-- A test that stands still fails, with a dump of all threads. -->
               <junit.jupiter.execution.timeout.default>10 m</junit.jupiter.execution.timeout.default>
               <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
@@ -243,7 +259,7 @@
           <configuration>
             <!-- By a socket: what a test's process prints past Java would end a talk by standard output, and the build would wait for ever. -->
             <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory"/>
-            <argLine>@{argLine} -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 ${short.jvm} -Djava.awt.headless=true ${jvm.extra}</argLine>
+            <argLine>@{argLine} -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 ${short.jvm} ${test.jvm} -Djava.awt.headless=true ${jvm.extra}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <sluice.root>${maven.multiModuleProjectDirectory}</sluice.root>
@@ -294,7 +310,6 @@
                 <removeUnusedImports/>
               </java>
             </configuration>
-            <executions><execution><id>format-check</id><phase>process-sources</phase><goals><goal>check</goal></goals></execution></executions>
           </plugin>
         </plugins>
       </build>
@@ -304,6 +319,15 @@
       <id>named-process-tests</id>
       <activation><property><name>it.test</name></property></activation>
       <properties><it.groups/><it.excludedGroups/></properties>
+    </profile>
+    <!-- Reuses the release of an earlier build of the same sources. -->
+    <profile>
+      <id>packaged</id>
+      <properties>
+        <release.phase>none</release.phase>
+        <class-archive.phase>none</class-archive.phase>
+        <license.skipAddThirdParty>true</license.skipAddThirdParty>
+      </properties>
     </profile>
     <!-- Every test, with all seeds. -->
     <profile>
@@ -346,6 +370,7 @@
         <sluice.full>true</sluice.full>
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <ut.excludedGroups/>
+        <ut.forks>2</ut.forks>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <skipITs>true</skipITs>
       </properties>

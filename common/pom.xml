@@ -4,6 +4,7 @@
   <parent><groupId>io.sluice</groupId><artifactId>sluice-parent</artifactId><version>0.6.0</version></parent>
   <artifactId>sluice-common</artifactId>
   <name>Sluice common</name>
+  <properties><ut.forks>2</ut.forks><slow.forks>3</slow.forks></properties>
   <dependencies>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.apache.thrift</groupId><artifactId>libthrift</artifactId></dependency>

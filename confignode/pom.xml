@@ -6,7 +6,7 @@
   <name>Sluice confignode</name>
   <properties>
     <!-- These tests wait for elections and timeouts for three quarters of their time. -->
-    <ut.forks>3</ut.forks>
+    <ut.forks>2</ut.forks>
     <slow.forks>4</slow.forks>
   </properties>
   <dependencies>

@@ -39,7 +39,7 @@
         <executions>
           <execution>
             <id>licenses</id>
-            <phase>package</phase>
+            <phase>${release.phase}</phase>
             <goals><goal>add-third-party</goal></goals>
             <configuration>
               <outputDirectory>${project.build.directory}/dist/licenses</outputDirectory>
@@ -57,7 +57,7 @@
         <executions>
           <execution>
             <id>server-libraries</id>
-            <phase>package</phase>
+            <phase>${release.phase}</phase>
             <goals><goal>copy-dependencies</goal></goals>
             <configuration>
               <includeScope>runtime</includeScope>
@@ -73,7 +73,7 @@
         <executions>
           <execution>
             <id>layout</id>
-            <phase>package</phase>
+            <phase>${release.phase}</phase>
             <goals><goal>copy-resources</goal></goals>
             <configuration>
               <outputDirectory>${project.build.directory}/dist</outputDirectory>
@@ -100,7 +100,7 @@
         <executions>
           <execution>
             <id>release</id>
-            <phase>package</phase>
+            <phase>${release.phase}</phase>
             <goals><goal>run</goal></goals>
             <configuration>
               <target>
@@ -133,7 +133,7 @@
           <!-- The processes that the tests start, hundreds of them, take half the work with it. Any failure only costs that. -->
           <execution>
             <id>class-archive</id>
-            <phase>pre-integration-test</phase>
+            <phase>${class-archive.phase}</phase>
             <goals><goal>run</goal></goals>
             <configuration>
               <skip>${skipITs}</skip>
@@ -155,7 +155,7 @@
         <executions>
           <execution>
             <id>debian-package</id>
-            <phase>package</phase>
+            <phase>${release.phase}</phase>
             <goals><goal>jdeb</goal></goals>
             <configuration>
               <skipPOMs>false</skipPOMs>
@@ -198,7 +198,7 @@
           </execution>
           <execution>
             <id>debian-cloud-package</id>
-            <phase>package</phase>
+            <phase>${release.phase}</phase>
             <goals><goal>jdeb</goal></goals>
             <configuration>
               <skipPOMs>false</skipPOMs>
@@ -217,7 +217,7 @@
           </execution>
           <execution>
             <id>debian-opcua-package</id>
-            <phase>package</phase>
+            <phase>${release.phase}</phase>
             <goals><goal>jdeb</goal></goals>
             <configuration>
               <skipPOMs>false</skipPOMs>

@@ -68,7 +68,7 @@
             <configuration>
               <skip>${skipITs}</skip>
               <target>
-                <java classname="io.sluice.it.SkippedTests" classpath="${project.build.testOutputDirectory}" fork="true" failonerror="true" outputproperty="skipped" logError="true">
+                <java classname="io.sluice.ci.SkippedTests" classpath="${project.build.testOutputDirectory}" fork="true" failonerror="true" outputproperty="skipped" logError="true">
                   <arg value="${maven.multiModuleProjectDirectory}"/>
                   <arg value="${maven.build.timestamp}"/>
                 </java>

@@ -4,7 +4,6 @@
   <parent><groupId>io.sluice</groupId><artifactId>sluice-parent</artifactId><version>0.6.0</version></parent>
   <artifactId>sluice-sql-grammar</artifactId>
   <name>Sluice sql-grammar</name>
-  <properties><ut.compiler.tier>4</ut.compiler.tier></properties>
   <dependencies>
     <!-- For TimeRange only. -->
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-common</artifactId></dependency>

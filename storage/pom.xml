@@ -5,7 +5,7 @@
   <artifactId>sluice-storage</artifactId>
   <name>Sluice storage</name>
   <description>A region's data on one node: memtable, log entries, sealed TsFiles, manifest, compaction, and reads over them.</description>
-  <properties><ut.compiler.tier>4</ut.compiler.tier></properties>
+  <properties><ut.forks>2</ut.forks><ut.compiler.tier>4</ut.compiler.tier></properties>
   <dependencies>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-common</artifactId></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>

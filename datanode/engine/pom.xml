@@ -6,7 +6,7 @@
   <name>Sluice datanode engine</name>
   <description>Sessions, statements, writes and privileges, independent of any client protocol.</description>
   <!-- These tests hash passwords. -->
-  <properties><ut.compiler.tier>4</ut.compiler.tier></properties>
+  <properties><ut.forks>2</ut.forks><ut.concurrent>true</ut.concurrent></properties>
   <dependencies>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-datanode-query</artifactId></dependency>

@@ -5,6 +5,11 @@
   <artifactId>sluice-datanode-pipe</artifactId>
   <name>Sluice datanode pipe</name>
   <description>Connects the sender and the receiver of pipes to regions, and compares both ends for VERIFY PIPE.</description>
+  <properties>
+    <ut.concurrent>true</ut.concurrent>
+    <!-- Starts the simulations first, so that they do not run alone at the end. -->
+    <surefire.runOrder>reversealphabetical</surefire.runOrder>
+  </properties>
   <dependencies>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-datanode-cluster</artifactId></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-sync-sender</artifactId></dependency>

@@ -5,6 +5,7 @@
   <artifactId>sluice-datanode-protocol</artifactId>
   <name>Sluice datanode protocol</name>
   <description>Client protocols. Each one parses requests and passes them to the engine.</description>
+  <properties><ut.forks>2</ut.forks></properties>
   <dependencies>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-datanode-engine</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>

@@ -47,12 +47,12 @@ public enum ExternalProgram {
   }
 
   /** Returns the programs that apt-get can install. docs/testing.md covers the others. */
-  static ExternalProgram[] inDebian() {
+  public static ExternalProgram[] inDebian() {
     return EnumSet.complementOf(EnumSet.of(WEED, NODE_OPCUA, ASYNCUA))
         .toArray(ExternalProgram[]::new);
   }
 
-  static List<String> missingPackages(ExternalProgram... programs) {
+  public static List<String> missingPackages(ExternalProgram... programs) {
     return Arrays.stream(programs)
         .filter(program -> program.find().isEmpty())
         .map(program -> program.debianPackage)

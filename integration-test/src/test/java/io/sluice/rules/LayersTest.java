@@ -51,7 +51,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("rules")
-@Tag("essential")
 class LayersTest {
   private static final JavaClasses SLUICE =
       new ClassFileImporter()

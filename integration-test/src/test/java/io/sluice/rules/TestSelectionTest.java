@@ -2,8 +2,13 @@ package io.sluice.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.ci.ChangedAreas;
+import io.sluice.ci.JavaSources;
+import io.sluice.ci.Shard;
+import io.sluice.ci.Stage;
+import io.sluice.ci.TestDurations;
+import io.sluice.ci.TestSource;
 import io.sluice.it.Build;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,13 +18,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Checks that each test class runs in {@code mvn verify} or in a shard, and with its area. */
+/** Checks that each test class runs in {@code mvn verify} or in a shard, within their budgets. */
 class TestSelectionTest {
-  private static final String SOURCES = "/src/test/java/";
-  private static final String ESSENTIAL = "essential";
-  private static final Pattern CLASS_TAG = Pattern.compile("(?m)^@Tag\\(\"([^\"]+)\"\\)");
-  private static final Pattern ANY_TAG = Pattern.compile("(?m)^ *@([\\w.]+\\.)?Tags?\\(");
+  /** The seconds of classes that fit into the budget of {@code mvn verify}. Several run at once. */
+  private static final int ESSENTIAL_SECONDS = 1_450;
+
   private static final Pattern TEST =
       Pattern.compile("(?m)^ +@(\\w*Test|TestFactory|TestTemplate|Nested)\\b");
   private static final Pattern ABSTRACT = Pattern.compile("(?m)^(public )?abstract class");
@@ -27,60 +33,53 @@ class TestSelectionTest {
   /** A row of the table of areas in the manual. */
   private static final Pattern AREA = Pattern.compile("(?m)^\\| `-Darea=(\\w+)`");
 
-  private static final List<Source> ALL = new ArrayList<>();
-
-  private record Source(String name, String text) {
-    List<String> tags() {
-      return matches(CLASS_TAG, text);
-    }
-
-    boolean hasTestName() {
-      return name.endsWith("Test") || name.endsWith("IT");
-    }
-
-    boolean isUnitTest() {
-      return name.endsWith("Test") && !ANY_TAG.matcher(text).find();
-    }
-
-    boolean isSimulation() {
-      return name.endsWith("SimulationTest");
-    }
-
-    @Override
-    public String toString() {
-      return name;
-    }
-  }
+  private static final List<TestSource> ALL = new ArrayList<>();
 
   @BeforeAll
   static void readSources() throws IOException {
-    for (Path file : JavaSources.all()) {
-      String path = file.toString();
-      if (path.contains(SOURCES)) {
-        String name = path.replaceAll(".*" + SOURCES + "|\\.java$", "").replace('/', '.');
-        ALL.add(new Source(name, Files.readString(file)));
-      }
-    }
+    ALL.addAll(TestSource.all());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void eachSlowClassHasADuration(Stage stage) throws IOException {
+    TestDurations durations = TestDurations.read();
+    assertThat(
+            slowClasses()
+                .filter(
+                    source ->
+                        source.runsIn(stage) != (durations.seconds(source.name(), stage) > 0)))
+        .as("Run .ci/measure with these classes")
+        .isEmpty();
+    assertThat(durations.classes()).isSubsetOf(ALL.stream().map(TestSource::name).toList());
   }
 
   @Test
-  void theShardsHoldEachRemainingClassOnce() throws Exception {
-    Process script =
-        new ProcessBuilder(Build.root().resolve(".ci/shards").toString())
-            .redirectErrorStream(true)
-            .start();
-    List<String> sharded;
-    try (BufferedReader shards = script.inputReader()) {
-      sharded = shards.lines().flatMap(shard -> Stream.of(shard.split(" ", -1))).toList();
-    }
-
-    assertThat(script.waitFor()).isZero();
+  void theEssentialTestsFitTheirAllowance() throws IOException {
+    TestDurations durations = TestDurations.read();
     assertThat(
-            slowClasses()
-                .filter(source -> source.isSimulation() || !source.tags().contains(ESSENTIAL))
-                .map(Source::name))
-        .isNotEmpty()
-        .containsExactlyInAnyOrderElementsOf(sharded);
+            durations.classes().stream()
+                .mapToInt(name -> durations.seconds(name, Stage.VERIFY))
+                .sum())
+        .as("Make an essential test faster, or leave one to the shards")
+        .isLessThanOrEqualTo(ESSENTIAL_SECONDS);
+  }
+
+  @Test
+  void eachRemainingClassFitsAShard() throws IOException {
+    TestDurations durations = TestDurations.read();
+    assertThat(slowClasses().filter(source -> !Shard.canSelect(source, ALL, durations)))
+        .as("Split these classes")
+        .isEmpty();
+  }
+
+  @Test
+  void eachMainSourceBelongsToAnArea() throws IOException {
+    List<String> areas = areas();
+    assertThat(JavaSources.all())
+        .map(file -> Build.root().relativize(file).toString())
+        .filteredOn(path -> path.contains("/src/main/"))
+        .allSatisfy(path -> assertThat(ChangedAreas.of(path)).isNotEmpty().isSubsetOf(areas));
   }
 
   @Test
@@ -102,9 +101,9 @@ class TestSelectionTest {
 
   @Test
   void eachSimulationIsEssential() {
-    assertThat(slowClasses().filter(Source::isSimulation))
+    assertThat(slowClasses().filter(TestSource::isSimulation))
         .isNotEmpty()
-        .allMatch(source -> source.tags().contains(ESSENTIAL));
+        .allMatch(source -> source.runsIn(Stage.VERIFY));
   }
 
   @Test
@@ -113,14 +112,14 @@ class TestSelectionTest {
         .filteredOn(source -> TEST.matcher(source.text()).find())
         .filteredOn(source -> !ABSTRACT.matcher(source.text()).find())
         .as("The name of a test class must end in Test or IT")
-        .allMatch(Source::hasTestName);
+        .allMatch(TestSource::hasTestName);
   }
 
   @Test
   void noClassInheritsATagThatTheShardsCannotSee() {
     assertThat(ALL)
-        .filteredOn(source -> !source.hasTestName() && ANY_TAG.matcher(source.text()).find())
-        .extracting(Source::name)
+        .filteredOn(source -> !source.hasTestName() && source.hasTag())
+        .extracting(TestSource::name)
         .containsExactly("io.sluice.it.containers.NeedsEngine");
   }
 
@@ -128,11 +127,23 @@ class TestSelectionTest {
     return matches(AREA, Files.readString(Build.root().resolve("docs/testing.md")));
   }
 
-  private static Stream<Source> slowClasses() {
-    return ALL.stream().filter(source -> source.hasTestName() && !source.isUnitTest());
+  private static Stream<TestSource> slowClasses() {
+    return ALL.stream().filter(TestSource::isSlow);
   }
 
   private static List<String> matches(Pattern pattern, String text) {
     return pattern.matcher(text).results().map(match -> match.group(1)).toList();
+  }
+
+  @Test
+  void theSourcesOfEachModuleAreFound() throws IOException {
+    try (Stream<Path> directories =
+        Files.find(Build.root(), 5, (path, attributes) -> path.endsWith("src/test/java"))) {
+      assertThat(directories.map(Build.root()::relativize))
+          .isNotEmpty()
+          .allMatch(
+              directory ->
+                  ALL.stream().anyMatch(source -> source.path().startsWith(directory.toString())));
+    }
   }
 }

@@ -160,7 +160,6 @@ class ReplicasIT {
   }
 
   @Test
-  @Tag("essential")
   void thePipeGoesOnFromTheNewLeader() throws Exception {
     LocalNode receiver = cloud.dataNodes().get(0);
     try (Sql sql = Sql.at(node(0))) {

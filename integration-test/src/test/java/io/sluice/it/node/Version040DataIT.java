@@ -24,7 +24,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * plant and a out of the log that now holds c, and the two logs are on different disks.
  */
 @Tag("storage")
-@Tag("essential")
 class Version040DataIT {
   /** 2026-01-01 in microseconds. The expected timestamps are relative to it. */
   private static final long ORIGIN = 1_767_225_600_000_000L;
@@ -39,6 +38,7 @@ class Version040DataIT {
   private LocalNode edge;
 
   @Test
+  @Tag("essential")
   void killedNodesOpenAndFillTheGap() throws Exception {
     unpack("killed");
     start();

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * value of the PLC and of the cloud's own series.
  */
 @Tag("storage")
-@Tag("essential")
 class Version050DataIT {
   /** 2026-01-01. The expected timestamps are relative to it. */
   private static final long ORIGIN = 1_767_225_600_000L;
@@ -47,6 +46,7 @@ class Version050DataIT {
   private Path repository;
 
   @Test
+  @Tag("essential")
   void killedNodesOpenAndTheCollectorContinues() throws Exception {
     unpack("killed");
     try (var ports = new FreePorts();

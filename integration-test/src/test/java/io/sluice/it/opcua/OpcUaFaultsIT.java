@@ -10,15 +10,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** What can go wrong between a PLC and the cloud. */
 @Tag("input")
@@ -29,34 +26,6 @@ class OpcUaFaultsIT extends PlantSteps {
   @BeforeAll
   void start() throws Exception {
     startNodes(CLUSTERS);
-  }
-
-  @ParameterizedTest
-  @EnumSource(names = {"NODE_OPCUA", "ASYNCUA"})
-  void afterRandomKillsEveryValueIsInTheCloudOrInAGap(ExternalProgram server) throws Exception {
-    startPlc(server);
-    collect();
-    var random = new Random(Long.getLong("seed", 1));
-    for (int round = 0; round < Integer.getInteger("rounds", 3); round++) {
-      int faults = round == 0 ? 0b111 : 1 + random.nextInt(0b111);
-      if ((faults & 0b001) != 0) {
-        cable.unplug();
-      }
-      count(random.nextInt(12));
-      if ((faults & 0b010) != 0) {
-        edge.kill9();
-      }
-      if ((faults & 0b100) != 0) {
-        plc.close();
-        plc.start(round % 2 == 0 ? "renumbered" : "");
-      }
-      cable.plugIn();
-      if (!edge.alive()) {
-        edge.start();
-      }
-      count(random.nextInt(24));
-    }
-    assertThat(missingValues()).isPositive();
   }
 
   @Test

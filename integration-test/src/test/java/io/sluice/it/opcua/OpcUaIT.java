@@ -13,7 +13,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** From a PLC to the cloud, with each of the two servers. */
 @Tag("input")
-@Tag("essential")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OpcUaIT extends PlantSteps {
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();

@@ -30,7 +30,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Boxes join a cloud that admits no sender by its address. */
 @Tag("fleet")
-@Tag("essential")
 class JoinIT {
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 

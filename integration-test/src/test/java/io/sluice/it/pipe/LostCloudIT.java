@@ -32,7 +32,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * there. The cases build on each other.
  */
 @Tag("storage")
-@Tag("essential")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LostCloudIT {
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("security")
-@Tag("essential")
 class UsersTest {
   private static final String HERE = "10.0.0.7";
 

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("queries")
 @Tag("essential")
+@Execution(ExecutionMode.CONCURRENT)
 class SummaryRulesTest {
   private static final String SUM = "SELECT sum(v) INTO root.s.d(v) FROM root.r.a GROUP BY (10s)";
   private static final String TOTAL =

@@ -52,7 +52,7 @@ class SummarySimulationTest {
 
   static IntStream seeds() {
     int first = Integer.getInteger("first.seed", 0);
-    return IntStream.range(first, first + SimulationSize.of("histories", 2, 18));
+    return IntStream.range(first, first + SimulationSize.of("histories", 1, 18));
   }
 
   @AfterEach

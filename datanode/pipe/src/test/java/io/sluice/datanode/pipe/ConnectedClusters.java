@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -81,8 +82,11 @@ abstract class ConnectedClusters {
 
   @AfterEach
   final void stopClusters() {
-    edgeCluster.close();
+    // Each takes up to a second, in which Ratis only waits.
+    var edgeClosed =
+        CompletableFuture.runAsync(edgeCluster::close, task -> new Thread(task).start());
     cloudCluster.close();
+    edgeClosed.join();
   }
 
   /** Creates and starts pipe {@code number}; points before {@code startTimeMs} are not sent. */

@@ -30,12 +30,15 @@ import org.apache.tsfile.enums.TSDataType;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** New rows overtake a backlog, and the result is that of delivery in order. */
 @Tag("pipes")
 @Tag("essential")
+@Execution(ExecutionMode.CONCURRENT)
 class LiveFirstTest extends SelectingClusters {
   private static final String BULK = "root.line.bulk";
   private static final int BULK_ROWS = 20_000;

@@ -29,12 +29,15 @@ import java.util.stream.LongStream;
 import org.apache.tsfile.enums.TSDataType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Corrections and deletions at the receiver survive every automatic resend. */
 @Tag("pipes")
 @Tag("essential")
+@Execution(ExecutionMode.CONCURRENT)
 class ReceiverEditsTest extends SelectingClusters {
 
   @Test

@@ -23,6 +23,8 @@ import java.util.stream.Stream;
 import org.apache.tsfile.enums.TSDataType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Deletions that a pipe sends to a receiver which an earlier pipe has fed. */
 @Tag("pipes")
 @Tag("essential")
+@Execution(ExecutionMode.CONCURRENT)
 class ReplacedPipeTest extends ConnectedClusters {
   private static final String DEVICE = "root.plant.d";
 

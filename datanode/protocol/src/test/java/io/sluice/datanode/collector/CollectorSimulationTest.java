@@ -2,6 +2,7 @@ package io.sluice.datanode.collector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.SimulationSize;
 import io.sluice.datanode.ingest.Quality;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -15,8 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("input")
 @Tag("essential")
 class CollectorSimulationTest {
-  private static final int SEEDS =
-      Integer.getInteger("seeds", Boolean.getBoolean("sluice.full") ? 3_000 : 300);
+  private static final int SEEDS = SimulationSize.of("seeds", 150, 3_000);
 
   @Test
   void everyValueIsStoredOrLiesInAGap() throws Exception {

@@ -29,7 +29,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * number of files.
  */
 @Tag("storage")
-@Tag("essential")
 class CompactionSimulationTest {
   private static final long MB = 1 << 20;
   private static final int MINUTES_A_DAY = 24 * 60;
@@ -88,6 +87,7 @@ class CompactionSimulationTest {
   /** Merges take effect up to twelve files late; pipes run, rest, and lose their receivers. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
+  @Tag("essential")
   void aFileEverySecondForTwelveHours(long seed) {
     Random random = new Random(seed);
     int pipes = random.nextInt(4);
@@ -157,6 +157,7 @@ class CompactionSimulationTest {
    * within the size of a full one must be limited.
    */
   @Test
+  @Tag("essential")
   void theWorstOrderOfSizesLeavesFewFilesInTheRoomOfOne() {
     for (int i = 1; i <= 256; i++) {
       index++;
@@ -178,6 +179,7 @@ class CompactionSimulationTest {
   /** Each range has a file of nearly every sender, in any order. */
   @ParameterizedTest
   @CsvSource({"50, 200, 300000", "300, 40, 30000"})
+  @Tag("essential")
   void keepsUpWithManySenders(int senders, int ranges, int bytesMax) {
     Random random = new Random(senders);
     List<Route> routes = new ArrayList<>();

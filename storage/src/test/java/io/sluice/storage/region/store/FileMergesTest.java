@@ -57,7 +57,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Merges on a region's store with real files. Fails if files are deleted while they are read. */
 @Tag("storage")
-@Tag("essential")
 class FileMergesTest {
   private static final UUID CLUSTER = new UUID(1, 1);
   private static final UUID REGION = new UUID(2, 2);
@@ -241,6 +240,7 @@ class FileMergesTest {
   }
 
   @Test
+  @Tag("essential")
   void filesOfEachOriginBecomeOneWithTheSamePoints() throws Exception {
     long last = twelveFiles();
     apply(new Compact(-1, last, true));
@@ -271,6 +271,7 @@ class FileMergesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("essential")
   void aCrashAtAnyStepLosesAndDoublesNothing(boolean orderIsDurable) throws Exception {
     int steps = 0;
     boolean crashed = true;
@@ -312,6 +313,7 @@ class FileMergesTest {
   }
 
   @Test
+  @Tag("essential")
   void aReaderThatBeganBeforeReadsOnAndItsFilesGoWhenItEnds() throws Exception {
     long last = twelveFiles();
     List<Path> old = store.durable().files().stream().map(SealedFile::path).toList();
@@ -336,6 +338,7 @@ class FileMergesTest {
   }
 
   @Test
+  @Tag("essential")
   void anImageThatIsBeingCopiedKeepsItsFiles() throws Exception {
     long last = twelveFiles();
     try (DurableImage image = store.openImage()) {
@@ -350,6 +353,7 @@ class FileMergesTest {
   }
 
   @Test
+  @Tag("essential")
   void aMergeWaitsForItsRangesAndEndsWhenTheStoreCloses() throws Exception {
     write("root.x.d1", 1, 1);
     seal();
@@ -376,6 +380,7 @@ class FileMergesTest {
    */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @Tag("essential")
   void seriesDeletedTwiceWithOtherTypesBetweenAreMerged(boolean applyDeletions) throws Exception {
     apply(Writes.row("root.x.d1", "s", 1, 1));
     apply(Writes.row("root.x.d2", "s", 1, 1));
@@ -402,6 +407,7 @@ class FileMergesTest {
   /** Once it is in the manifest, the order itself may be lost by a crash. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @Tag("essential")
   void whatWentUnsentIsGoneForGoodAndRemembered(boolean crashedBefore) throws Exception {
     for (int time = 1; time <= 3; time++) {
       write("root.x.d1", time, time);
@@ -434,6 +440,7 @@ class FileMergesTest {
 
   /** A leader of 0.3.0 has skipped the merge for lack of space, and drops only the expired file. */
   @Test
+  @Tag("essential")
   void aReplicaKeepsUnexpiredPointsThatItHasMergedWithADroppedFile() throws Exception {
     write("root.x.d1", 900, 1);
     seal();
@@ -453,6 +460,7 @@ class FileMergesTest {
   }
 
   @Test
+  @Tag("essential")
   void aMergeWaitsForACorruptFileAlsoAfterARestart() throws Exception {
     long last = twelveFiles();
     Path damaged = store.durable().files().get(3).path();
@@ -478,6 +486,7 @@ class FileMergesTest {
   }
 
   @Test
+  @Tag("essential")
   void ordersStayOutOfTheManifestWhileAnOlderNodeMayCopyIt() throws Exception {
     store.storeOrdersIf(() -> false);
     apply(new Compact(-1, twelveFiles(), true));
@@ -490,6 +499,7 @@ class FileMergesTest {
 
   /** The second deletion covers the first, which alone the merge may apply. */
   @Test
+  @Tag("essential")
   void aLateMergeAppliesTheSameDeletionsAsAPromptOne() throws Exception {
     write("root.x.d1", 1, 1);
     write("root.x.d1", 2, 2);
@@ -572,6 +582,7 @@ class FileMergesTest {
 
   /** Replicas execute an order at different times, and must arrive at the same files. */
   @Test
+  @Tag("essential")
   void removalOfDeletedPointsAppliesExactlyTheDeletionsBeforeItsOrder() throws Exception {
     load("root.x.d1", 0, 100, 0);
     seal();
@@ -595,6 +606,7 @@ class FileMergesTest {
   }
 
   @Test
+  @Tag("essential")
   void aDeletionInsideAChunkDoesNotCountBecauseARewriteWouldNotChangeThat() throws Exception {
     load("root.x.d1", 0, 100, 0);
     seal();

@@ -11,8 +11,8 @@ import io.sluice.sync.sender.core.FeedEffect.OpenNext;
 import io.sluice.sync.sender.core.FeedEffect.SendHello;
 import io.sluice.sync.sender.core.link.LinkScheduler;
 import io.sluice.sync.sender.core.link.RoundTrip;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 
 /** For tests of a {@link FeedCore}: tells it what happens and keeps what it wants done. */
@@ -25,7 +25,7 @@ abstract class FeedFixture {
   final RoundTrip roundTrip = scheduler.roundTrip();
   final FeedCore core =
       new FeedCore(OPTIONS, new UUID(1, 2), new HostPort("sink", 6667), false, scheduler);
-  private final List<FeedEffect> seen = new ArrayList<>();
+  private OpenNext lastOpen;
   long nowMs = 1_000;
 
   final List<FeedEffect> on(FeedEvent event) {
@@ -34,7 +34,11 @@ abstract class FeedFixture {
             .filter(effect -> !(effect instanceof FeedEffect.Log))
             .filter(effect -> !(effect instanceof FeedEffect.Learned))
             .toList();
-    seen.addAll(effects);
+    for (FeedEffect effect : effects) {
+      if (effect instanceof OpenNext open) {
+        lastOpen = open;
+      }
+    }
     return effects;
   }
 
@@ -43,11 +47,7 @@ abstract class FeedFixture {
   }
 
   final OpenNext lastOpen() {
-    return seen.stream()
-        .filter(OpenNext.class::isInstance)
-        .map(OpenNext.class::cast)
-        .reduce((a, b) -> b)
-        .orElseThrow();
+    return Objects.requireNonNull(lastOpen);
   }
 
   final void connect() {

@@ -28,7 +28,7 @@ class LinkHistorySimulationTest {
 
   static LongStream seeds() {
     long first = Long.getLong("first.seed", 1);
-    return LongStream.range(first, first + SimulationSize.of("sites", 2, 5));
+    return LongStream.range(first, first + SimulationSize.of("sites", 1, 5));
   }
 
   @ParameterizedTest(name = "seed {0}")

@@ -38,7 +38,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks each of the five rules of ADR 92 under the conditions that strain it most. */
 @Tag("pipes")
-@Tag("essential")
 class LinkRulesSimulationTest extends SiteCases {
 
   private static Optional<Certificates> tls;
@@ -75,6 +74,7 @@ class LinkRulesSimulationTest extends SiteCases {
 
   @ParameterizedTest
   @MethodSource("links")
+  @Tag("essential")
   void everySettingDeliversWhereTheDefaultDoes(LinkProfile link, int databases) throws Exception {
     long limitMs = HOUR;
     for (String sink : List.of(IN_ORDER, LIVE, PRIORITY, BOTH)) {
@@ -108,6 +108,7 @@ class LinkRulesSimulationTest extends SiteCases {
 
   @ParameterizedTest
   @MethodSource("transfers")
+  @Tag("essential")
   void aTransferContinuesAfterResetsAndPauses(Transfer transfer, String sink) throws Exception {
     open(MOBILE.resetAfter(15 * SECOND), sink);
     prepare(transfer).run();
@@ -191,6 +192,7 @@ class LinkRulesSimulationTest extends SiteCases {
 
   @ParameterizedTest
   @MethodSource("settings")
+  @Tag("essential")
   void aUsedUpBudgetCostsOnlyHeartbeats(String sink) throws Exception {
     open(MOBILE, sink + " & byte_budget=50kB/month");
     devices(5).forEach(device -> plant.noise(device, 10_000));
@@ -229,6 +231,7 @@ class LinkRulesSimulationTest extends SiteCases {
 
   @ParameterizedTest
   @MethodSource("settings")
+  @Tag("essential")
   void bytesThatAnOutageDiscardsAreNotCharged(String sink) throws Exception {
     open(MOBILE, sink + " & byte_budget=1GB/day");
     pipe.start();
@@ -298,6 +301,7 @@ class LinkRulesSimulationTest extends SiteCases {
 
   @ParameterizedTest
   @MethodSource("urgentSettings")
+  @Tag("essential")
   void anAlarmWaitsForNoTransfer(Transfer transfer, String sink) throws Exception {
     open(MOBILE.withOneQueue(), sink);
     prepare(transfer).run();
@@ -311,6 +315,7 @@ class LinkRulesSimulationTest extends SiteCases {
 
   @ParameterizedTest
   @ValueSource(strings = {LIVE, PRIORITY, BOTH})
+  @Tag("essential")
   void anAlarmWaitsForNoSeriesOfWrites(String sink) throws Exception {
     open(MOBILE.withOneQueue(), sink);
     pipe.start();
@@ -331,6 +336,7 @@ class LinkRulesSimulationTest extends SiteCases {
 
   @ParameterizedTest
   @ValueSource(strings = {LIVE, PRIORITY})
+  @Tag("essential")
   void anIdleDatabaseConnectsInTimeForItsAlarm(String sink) throws Exception {
     open(MOBILE.withOneQueue(), sink);
     List<String> alarms =
@@ -353,6 +359,7 @@ class LinkRulesSimulationTest extends SiteCases {
 
   @ParameterizedTest
   @MethodSource("lateAlarms")
+  @Tag("essential")
   void aChangedPriorityAppliesToTheBacklogOfAllDatabases(String device, String sink)
       throws Exception {
     open(MOBILE, sink);
@@ -369,6 +376,7 @@ class LinkRulesSimulationTest extends SiteCases {
 
   @ParameterizedTest
   @MethodSource("settings")
+  @Tag("essential")
   void bothEndsShowTheTrueLag(String sink) throws Exception {
     open(MODEM, sink);
     pipe.heartbeatEvery(10);
@@ -401,6 +409,7 @@ class LinkRulesSimulationTest extends SiteCases {
   }
 
   @Test
+  @Tag("essential")
   void alteringAStoppedPipeDuringAnOutageKeepsItsLag() throws Exception {
     open(MOBILE, IN_ORDER);
     plant.noise(OVEN, 10);

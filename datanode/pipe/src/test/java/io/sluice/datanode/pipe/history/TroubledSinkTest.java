@@ -22,12 +22,12 @@ import org.junit.jupiter.api.Test;
 
 /** The rules of ADR 92 while a second trouble, such as a restore or a pause, meets the first. */
 @Tag("pipes")
-@Tag("essential")
 class TroubledSinkTest extends SiteCases {
   private static final String BUDGET = " & byte_budget=20kB/month";
   private static final String PAUSE_AT_ONE = " & rate_schedule=daily 01-02 pause";
 
   @Test
+  @Tag("essential")
   void aFullReceiverIsAFailureAlthoughItAcceptsEmptyRanges() throws Exception {
     open(LIVE);
     site.cloud.region(OVEN).full = true;
@@ -40,6 +40,7 @@ class TroubledSinkTest extends SiteCases {
   }
 
   @Test
+  @Tag("essential")
   void theBulkThatARestoredReceiverLacksWaitsForTheBudget() throws Exception {
     open(IN_ORDER);
     site.cloud.region(OVEN).backUp();
@@ -62,6 +63,7 @@ class TroubledSinkTest extends SiteCases {
   }
 
   @Test
+  @Tag("essential")
   void anAlarmOvertakesTheSlicesThatARestoredReceiverLacks() throws Exception {
     open(PRIORITY);
     pipe.select(ALARM + ".*");
@@ -79,6 +81,7 @@ class TroubledSinkTest extends SiteCases {
   }
 
   @Test
+  @Tag("essential")
   void pausedFeedsDoNotDelayTheFirstHeartbeatAfterAnOutage() throws Exception {
     open(IN_ORDER);
     IntStream.range(0, 5).forEach(number -> plant.noise("root.db" + number + ".oven", 1));
@@ -93,6 +96,7 @@ class TroubledSinkTest extends SiteCases {
   }
 
   @Test
+  @Tag("essential")
   void anAlarmFollowsAPauseThatEndedDuringAnOutage() throws Exception {
     useUpBudget(BOTH + PAUSE_AT_ONE);
     site.loop.run(45 * MINUTE);
@@ -105,6 +109,7 @@ class TroubledSinkTest extends SiteCases {
   }
 
   @Test
+  @Tag("essential")
   void aFeedWhoseBulkWaitsHasNotCaughtUpDuringAPause() throws Exception {
     useUpBudget(PRIORITY + PAUSE_AT_ONE);
     plant.noise("root.db1.oven", 100);
@@ -114,6 +119,7 @@ class TroubledSinkTest extends SiteCases {
   }
 
   @Test
+  @Tag("essential")
   void aGapThatCannotBeDividedDuringAnUpgradeCostsNothing() throws Exception {
     useUpBudget(LIVE);
     site.edge.region(OVEN).features.remove(Feature.DIVISIBLE_BACKLOGS);
@@ -123,6 +129,7 @@ class TroubledSinkTest extends SiteCases {
   }
 
   @Test
+  @Tag("essential")
   void aQuarantinedPrioritySeriesCostsNothing() throws Exception {
     useUpBudget(PRIORITY);
     site.edge
@@ -136,6 +143,7 @@ class TroubledSinkTest extends SiteCases {
   }
 
   @Test
+  @Tag("essential")
   void reorderingOverlappingPrioritiesRepeatsNothing() throws Exception {
     open(LIVE);
     List<String> patterns = new ArrayList<>();
@@ -156,6 +164,7 @@ class TroubledSinkTest extends SiteCases {
   }
 
   @Test
+  @Tag("essential")
   void newBulkRowsOvertakeTheBacklogOfARenewedBudget() throws Exception {
     useUpBudget(BOTH);
     plant.noise(OVEN, 20_000);
@@ -197,6 +206,7 @@ class TroubledSinkTest extends SiteCases {
   }
 
   @Test
+  @Tag("essential")
   void anAlarmOvertakesABurstOnALinkThatWasFast() throws Exception {
     open(BOTH);
     pipe.link.changeRate(10_000_000);
@@ -215,6 +225,7 @@ class TroubledSinkTest extends SiteCases {
   }
 
   @Test
+  @Tag("essential")
   void aWriteThatOutlastsAConnectionContinuesAsAFile() throws Exception {
     open(LinkProfile.MOBILE.resetAfter(4 * SECOND), IN_ORDER, Optional.empty());
     plant.noise(OVEN, 10_000);

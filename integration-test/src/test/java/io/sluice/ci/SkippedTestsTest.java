@@ -1,4 +1,4 @@
-package io.sluice.it;
+package io.sluice.ci;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -2,6 +2,7 @@ package io.sluice.sim.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.SimulationSize;
 import io.sluice.sim.Histories;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiFunction;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("essential")
 @ExtendWith(QuietLogs.class)
 class PlacementChangesSimulationTest {
-  private static final long SEEDS = Long.getLong("seeds", 100);
+  private static final long SEEDS = SimulationSize.of("seeds", 25, 100);
   private static final long FIRST = Long.getLong("first.seed", 1);
 
   private static void run(

@@ -3,6 +3,7 @@ package io.sluice.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import io.sluice.common.SimulationSize;
 import io.sluice.confignode.core.statement.Milestone;
 import io.sluice.confignode.core.statement.PipeEffect.Outcome;
 import java.util.EnumMap;
@@ -46,7 +47,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("pipes")
 @Tag("essential")
 class PipeSimulationTest {
-  private static final int HISTORIES = Integer.getInteger("seeds", 2_000);
+  private static final int HISTORIES = SimulationSize.of("seeds", 700, 2_000);
   private static final Long ONE = Long.getLong("sluice.sim.seed");
 
   /** Number of histories within which a deliberate flaw must be detected. */

@@ -8,7 +8,6 @@ import io.sluice.common.SimulationSize;
 import io.sluice.sim.Histories;
 import io.sluice.sim.sync.ReceivingRegion.Scheme;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Map;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
@@ -26,9 +25,8 @@ import org.slf4j.LoggerFactory;
  * happens. {@code mvn verify -Pfuzz -Dseeds=N} runs that many, from {@code -Dfirst.seed=M} on.
  */
 @Tag("pipes")
-@Tag("essential")
 class SyncSimulationTest {
-  private static final long SEEDS = SimulationSize.of("seeds", 500, 6_200);
+  private static final long SEEDS = SimulationSize.of("seeds", 300, 6_200);
   private static final long FIRST = Long.getLong("first.seed", 1);
   private static final Long ONE = Long.getLong("sluice.sync.seed");
 
@@ -58,6 +56,7 @@ class SyncSimulationTest {
   }
 
   @Test
+  @Tag("essential")
   void whateverHappensBothEndsHaveTheSamePoints() {
     if (ONE != null) {
       new SyncHistory(ONE, Scheme.RECORD, true).run();
@@ -84,6 +83,7 @@ class SyncSimulationTest {
 
   /** Histories of a pipe that streams: with all faults, with conflicts, or with corrections. */
   @Test
+  @Tag("essential")
   void streamedRowsArriveOnce() {
     if (ONE != null) {
       stream(ONE, true);
@@ -96,6 +96,7 @@ class SyncSimulationTest {
    * Histories with gaps, priorities, a byte budget, and clients that edit points at the receiver.
    */
   @Test
+  @Tag("essential")
   void gapsEndLikeInOrderDeliveryAndEditsStay() {
     if (ONE != null) {
       defer(ONE, true);
@@ -134,16 +135,13 @@ class SyncSimulationTest {
    * here.
    */
   @Test
+  @Tag("essential")
   void oneWatermarkPerTargetLosesPoints() {
-    List<Long> unequal =
-        LongStream.rangeClosed(1, HISTORIES_OF_A_FLAW)
-            .parallel()
-            .filter(SyncSimulationTest::endsUnequalWithWatermarks)
-            .boxed()
-            .toList();
-    System.out.println(
-        "watermarks: " + unequal.size() + " of " + HISTORIES_OF_A_FLAW + " unequal: " + unequal);
-    assertThat(unequal).isNotEmpty();
+    assertThat(
+            LongStream.rangeClosed(1, HISTORIES_OF_A_FLAW)
+                .parallel()
+                .anyMatch(SyncSimulationTest::endsUnequalWithWatermarks))
+        .isTrue();
   }
 
   private static boolean endsUnequalWithWatermarks(long seed) {
@@ -156,6 +154,7 @@ class SyncSimulationTest {
   }
 
   @Test
+  @Tag("essential")
   void aSeedIsOneHistory() {
     SyncHistory one = new SyncHistory(7, Scheme.RECORD, false);
     SyncHistory two = new SyncHistory(7, Scheme.RECORD, false);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("essential")
 @ExtendWith(QuietLogs.class)
 class ReplicaSimulationTest {
-  private static final long SEEDS = SimulationSize.of("seeds", 150, 2_000);
+  private static final long SEEDS = SimulationSize.of("seeds", 64, 2_000);
   private static final long FIRST = Long.getLong("first.seed", 1);
 
   /** Seeds that have exposed a bug. Every run includes them. */

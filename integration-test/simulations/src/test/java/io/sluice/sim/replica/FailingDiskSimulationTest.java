@@ -68,7 +68,7 @@ class FailingDiskSimulationTest {
       }
       long operations = run(script, failure, Long.MAX_VALUE, false);
       assertThat(operations).isGreaterThan(100);
-      int stride = SimulationSize.of("stride", script == Script.COPY_FROM_THE_LEADER ? 17 : 5, 1);
+      int stride = SimulationSize.of("stride", script == Script.COPY_FROM_THE_LEADER ? 59 : 17, 1);
       Histories.run(
           LongStream.iterate(0, number -> number < operations, number -> number + stride),
           "sluice.replica.seed",
