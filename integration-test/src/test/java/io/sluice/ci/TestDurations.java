@@ -26,7 +26,7 @@ public final class TestDurations {
 
   TestDurations(String text) {
     text.lines()
-        .filter(line -> !line.startsWith("#"))
+        .filter(line -> !line.isBlank() && !line.startsWith("#"))
         .map(line -> line.strip().split(" +", -1))
         .forEach(
             cells ->

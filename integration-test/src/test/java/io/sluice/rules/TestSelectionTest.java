@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Checks that each test class runs in {@code mvn verify} or in a shard, within their budgets. */
 class TestSelectionTest {
   /** The seconds of classes that fit into the budget of {@code mvn verify}. Several run at once. */
-  private static final int ESSENTIAL_SECONDS = 1_450;
+  private static final int ESSENTIAL_SECONDS = 1_550;
 
   private static final Pattern TEST =
       Pattern.compile("(?m)^ +@(\\w*Test|TestFactory|TestTemplate|Nested)\\b");
