@@ -5,7 +5,6 @@
   <artifactId>sluice-datanode-engine</artifactId>
   <name>Sluice datanode engine</name>
   <description>Sessions, statements, writes and privileges, independent of any client protocol.</description>
-  <!-- These tests hash passwords. -->
   <properties><ut.forks>2</ut.forks><ut.concurrent>true</ut.concurrent></properties>
   <dependencies>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The commands that the scripts in {@code .ci} run. */
@@ -18,27 +19,40 @@ public final class TestBudget {
    * {@code record} with a stage and its start in epoch seconds.
    */
   public static void main(String[] arguments) throws Exception {
+    switch (arguments[0]) {
+      case "shard" -> printShard(arguments[1]);
+      case "record" ->
+          record(Stage.valueOf(arguments[1]), secondsSince(arguments[2], TestBudget::isComplete));
+      case "report" ->
+          report(Stage.valueOf(arguments[1]), secondsSince(arguments[2], report -> true));
+      default -> throw new IllegalArgumentException("Unknown command: " + arguments[0]);
+    }
+  }
+
+  private static void printShard(String commit) throws Exception {
+    Set<String> changed =
+        new String(System.in.readAllBytes(), StandardCharsets.UTF_8)
+            .lines()
+            .collect(Collectors.toSet());
+    Shard.select(TestSource.all(), TestDurations.read(), changed, commit)
+        .forEach(System.out::println);
+  }
+
+  private static Map<String, Integer> secondsSince(String start, Predicate<TestReport> counts)
+      throws Exception {
+    return TestReport.writtenSince(Build.root(), Instant.ofEpochSecond(Long.parseLong(start)))
+        .stream()
+        .filter(counts)
+        .collect(Collectors.toMap(TestReport::name, TestReport::seconds, Math::max, TreeMap::new));
+  }
+
+  private static void record(Stage stage, Map<String, Integer> measured) throws Exception {
+    Files.writeString(
+        TestDurations.file(), TestDurations.read().textWith(TestSource.all(), stage, measured));
+  }
+
+  private static void report(Stage stage, Map<String, Integer> measured) throws Exception {
     TestDurations durations = TestDurations.read();
-    if (arguments[0].equals("shard")) {
-      Set<String> changed =
-          new String(System.in.readAllBytes(), StandardCharsets.UTF_8)
-              .lines()
-              .collect(Collectors.toSet());
-      Shard.select(TestSource.all(), durations, changed, arguments[1]).forEach(System.out::println);
-      return;
-    }
-    Stage stage = Stage.valueOf(arguments[1]);
-    Map<String, Integer> measured =
-        TestReport.writtenSince(Build.root(), Instant.ofEpochSecond(Long.parseLong(arguments[2])))
-            .stream()
-            .filter(report -> !arguments[0].equals("record") || isComplete(report))
-            .collect(
-                Collectors.toMap(TestReport::name, TestReport::seconds, Math::max, TreeMap::new));
-    if (arguments[0].equals("record")) {
-      Files.writeString(
-          TestDurations.file(), durations.textWith(TestSource.all(), stage, measured));
-      return;
-    }
     measured.forEach(
         (name, seconds) -> {
           if (durations.isFarExceeded(name, stage, seconds)) {

@@ -110,11 +110,7 @@ class DurableRepliesTest {
   void aRepeatedEntryIsAcknowledgedOnlyOnceItIsDurable() throws Exception {
     RaftServer leader = server("candidate", 600_000, false);
     RaftServer voter = server("voter", 600_000, false);
-    found(leader, voter);
-    votersDisk = new CompletableFuture<>();
-    resources.push(() -> votersDisk.complete(null));
-    var first = appendFirstEntry(leader, peer(voter));
-    await().until(() -> voter.getDivision(id).getRaftLog().getNextIndex() == 1);
+    var first = appendWhileDiskHangs(leader, voter);
 
     AppendEntriesReplyProto repeated =
         appendFirstEntry(leader, peer(voter)).get(30, TimeUnit.SECONDS);
@@ -128,11 +124,7 @@ class DurableRepliesTest {
   void aFollowerWithAnUnfinishedAppendReportsASilentLeader() throws Exception {
     RaftServer leader = server("candidate", 600_000, false);
     RaftServer voter = server("voter", 600_000, false);
-    found(leader, voter);
-    votersDisk = new CompletableFuture<>();
-    resources.push(() -> votersDisk.complete(null));
-    var reply = appendFirstEntry(leader, peer(voter));
-    await().until(() -> voter.getDivision(id).getRaftLog().getNextIndex() == 1);
+    var reply = appendWhileDiskHangs(leader, voter);
 
     try (var transport = new RaftTransport(peer -> Optional.empty(), NodeTls.OFF)) {
       await().until(() -> transport.status(voter, id).role() == RaftStatus.Role.LEADERLESS);
@@ -203,6 +195,16 @@ class DurableRepliesTest {
                     .get(30, TimeUnit.SECONDS))
         .hasMessageContaining("is for moved");
     assertThat(voter.getDivision(id).getRaftLog().getNextIndex()).isZero();
+  }
+
+  private CompletableFuture<AppendEntriesReplyProto> appendWhileDiskHangs(
+      RaftServer leader, RaftServer voter) throws IOException {
+    found(leader, voter);
+    votersDisk = new CompletableFuture<>();
+    resources.push(() -> votersDisk.complete(null));
+    var reply = appendFirstEntry(leader, peer(voter));
+    await().until(() -> voter.getDivision(id).getRaftLog().getNextIndex() == 1);
+    return reply;
   }
 
   private RaftServer elect() throws IOException {
