@@ -510,7 +510,7 @@ public final class FeedCore {
       if (ranges.noRange(none, nowMs)) {
         dataFlows();
       }
-    } else if (event instanceof FeedEvent.OpenFailed failed && ranges.takes(failed.token())) {
+    } else if (event instanceof FeedEvent.OpenFailed failed && ranges.openFailed(failed.token())) {
       fail(Trouble.Cause.SOURCE, failed.text());
     } else if (event instanceof FeedEvent.PropertiesRead read) {
       if (read.batch().isPresent()) {

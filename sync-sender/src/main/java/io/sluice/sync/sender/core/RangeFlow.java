@@ -80,6 +80,9 @@ final class RangeFlow {
   /** Whether the region had no further range when last asked, and has not grown since. */
   private boolean exhausted;
 
+  /** Whether no range is opened until the announced files are applied. */
+  private boolean postponed;
+
   private boolean caughtUp;
 
   private long appliedAtMs;
@@ -280,8 +283,22 @@ final class RangeFlow {
     return caughtUp();
   }
 
+  /**
+   * Returns whether the session must fail. The copies of announced files may have taken the disk
+   * space, so these files are sent first.
+   */
+  boolean openFailed(long token) {
+    if (!takes(token)) {
+      return false;
+    }
+    exhausted = false;
+    caughtUp = false;
+    postponed = window.lengthBytes() > 0;
+    return !postponed;
+  }
+
   /** Whether the token is that of the range being opened; if so, none is any more. */
-  boolean takes(long token) {
+  private boolean takes(long token) {
     if (opening != token || !flowing()) {
       return false;
     }
@@ -368,7 +385,8 @@ final class RangeFlow {
   }
 
   private void openNext(long nowMs) {
-    if (opening == 0 && !exhausted && !draining && lingering == 0 && hasRoom()) {
+    postponed &= !window.isEmpty();
+    if (opening == 0 && !postponed && !exhausted && !draining && lingering == 0 && hasRoom()) {
       // Assumed until the answer comes; lookAgain takes it back when the region grows meanwhile.
       exhausted = true;
       opening = ++tokens;

@@ -88,6 +88,9 @@ public final class RegionFeed implements Feed {
   /** The cluster at the other end; null before it has said so. */
   private volatile UUID receiver;
 
+  /** The receiver, once it has named a position. */
+  private volatile UUID welcomedBy;
+
   /** A problem with the delivered data, which the host has found. */
   private volatile Health finding = Health.NORMAL;
 
@@ -291,7 +294,7 @@ public final class RegionFeed implements Feed {
         now.begunTo(),
         pipe.syncDeletions(),
         pipe.scope().selection(),
-        receiver,
+        welcomedBy,
         region.completeTo(pipe.number(), checkpointedTo));
   }
 
@@ -522,6 +525,7 @@ public final class RegionFeed implements Feed {
       rows = Optional.of(new RowStream(accepted, connection.version()));
     } else if (frame instanceof Frame.Welcome welcome) {
       checkpointedTo = welcome.start();
+      welcomedBy = receiver;
     } else if (frame instanceof Frame.Checkpointed checkpointed) {
       checkpointedTo = checkpointed.position();
       UUID receivedBy = receiver;

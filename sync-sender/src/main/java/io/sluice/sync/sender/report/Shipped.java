@@ -14,7 +14,7 @@ import java.util.UUID;
  * @param begunTo end of the last range that was offered to it, at or above the position
  * @param deletions whether the pipe sends deletions
  * @param selection the points that the pipe sends
- * @param receiver the receiving cluster; null until it has answered
+ * @param receiver the receiving cluster; null until it has named a position
  * @param checkpointedTo like the position, according to the receiver's source checkpoint
  */
 public record Shipped(

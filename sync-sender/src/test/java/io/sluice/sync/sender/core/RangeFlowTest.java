@@ -107,4 +107,18 @@ class RangeFlowTest {
 
     assertThat(wanted().rowPoints()).isEqualTo(RowWindow.CHANGESET_POINTS_MIN);
   }
+
+  @Test
+  void aFileThatCannotBePreparedWaitsForTheAnnouncedOnes() {
+    flow.begin(0, 0);
+    announceFile(10);
+    long failed = wanted().token();
+    assertThat(flow.openFailed(failed)).isFalse();
+    flow.lookAgain(0);
+    assertThat(wanted().token()).isEqualTo(failed);
+
+    flow.applied(10, 0);
+    assertThat(wanted().index()).isEqualTo(10);
+    assertThat(flow.openFailed(wanted().token())).isTrue();
+  }
 }
