@@ -585,6 +585,7 @@ struct SenderManagement {
   4: required string failures
   5: optional i64 freeDiskBytes
   6: optional i64 certificateExpiresAtMs
+  7: optional i64 historyFromMs
 }
 
 /** One row of SHOW SENDERS. */

@@ -54,7 +54,8 @@ public enum Feature {
   PROBLEMS(5, "SHOW PROBLEMS, webhooks and silences"),
   SCHEDULED_BACKUPS(5, "scheduled backups"),
   RESULT_STATES(5, "RECOMPUTE CONTINUOUS QUERY"),
-  REMOVAL_RECORDS(6, "the record of freed and lost points, and REPAIR REGIONS");
+  REMOVAL_RECORDS(6, "the record of freed and lost points, and REPAIR REGIONS"),
+  FREE_DELIVERED(6, "the sink attribute free_delivered");
 
   private final int level;
   private final String description;

@@ -159,7 +159,7 @@ public enum ProblemCode {
       Severity.CRITICAL,
       InCause.LABELLED,
       10,
-      "Free disk space, shorten a TTL, or let the pipes catch up. Writes are then accepted automatically."),
+      "Free disk space, shorten a TTL, or let the pipes catch up. Writes are then accepted automatically. To let edges free the files that they have delivered, run ALTER SENDERS '*' SET free_delivered='true' at the cloud."),
   DISK_FAILED(
       Origin.NODE,
       Severity.CRITICAL,
@@ -171,7 +171,7 @@ public enum ProblemCode {
       Severity.WARNING,
       InCause.NONE,
       10,
-      "Free or add disk space, or set a shorter TTL."),
+      "Free or add disk space, or set a shorter TTL. To let edges free the files that they have delivered, run ALTER SENDERS '*' SET free_delivered='true' at the cloud."),
   WRITES_REJECTED(
       Origin.NODE,
       Severity.CRITICAL,

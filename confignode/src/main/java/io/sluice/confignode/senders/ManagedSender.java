@@ -55,10 +55,18 @@ record ManagedSender(
         .filter(directive -> !isMoot(directive));
   }
 
-  /** A sender that does not allow a kind has no value of it that could be removed. */
+  /**
+   * A sender that does not allow a kind has no value of it that could be removed, and may have
+   * chosen the same value itself.
+   */
   private boolean isMoot(Directive directive) {
     return directive instanceof Directive.Setting setting
-        && setting.value().isEmpty()
+        && (setting.value().isEmpty()
+            || history
+                .status()
+                .map(status -> status.settings().get(setting.attribute()))
+                .filter(setting.value()::equalsIgnoreCase)
+                .isPresent())
         && history.lacks(directive).isPresent();
   }
 
@@ -95,6 +103,9 @@ record ManagedSender(
         .map(SenderStatus::certificateExpiresAtMs)
         .filter(atMs -> atMs != 0)
         .ifPresent(columns::setCertificateExpiresAtMs);
+    history
+        .status()
+        .ifPresent(status -> status.historyFromMs().ifPresent(columns::setHistoryFromMs));
     return columns;
   }
 

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /** The senders' histories as the leader knows them. Reads no clock. Not thread-safe. */
 final class SenderHistories {
@@ -92,7 +93,10 @@ final class SenderHistories {
                         status.settings(),
                         status.outcomes(),
                         Long.highestOneBit(status.freeDiskBytes()),
-                        status.certificateExpiresAtMs())),
+                        status.certificateExpiresAtMs(),
+                        status.historyFromMs().stream()
+                            .map(TimeUnit.MILLISECONDS::toHours)
+                            .findAny())),
         history.outages());
   }
 

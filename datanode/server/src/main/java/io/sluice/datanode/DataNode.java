@@ -220,6 +220,7 @@ public final class DataNode implements AutoCloseable {
     var ports =
         new ManagementAgent.Ports(
             pipes,
+            regions.host,
             engine.directives(cluster.catalog, Path.of(System.getProperty("sluice.logs", "logs"))),
             tasks,
             () ->
@@ -248,7 +249,9 @@ public final class DataNode implements AutoCloseable {
                 node.clock));
     pipes.backlog().limit(NodeOptions.backlog(node.settings));
     pipes.backlog().dropOnlyIf(() -> regions.all.features().supports(Feature.DROP_OLDEST));
-    pipes.backlog().dropFor(regions.disk::missingBytes);
+    pipes
+        .backlog()
+        .dropFor(() -> pipes.delivered().isExhausted() ? regions.disk.missingBytes() : 0);
 
     regions.disk.limit(pipes.backlog());
     node.reconfiguration.onReload(new PipeReload(pipes, senders, node.certificates));
@@ -284,6 +287,12 @@ public final class DataNode implements AutoCloseable {
     host.expireBy(expiry);
     pipes.holds().giveUpWhile(() -> regions.disk.isShort() || !host.fullDisks().isEmpty(), expiry);
     pipes.backlog().dropExpiredFirst(new ExpiredFiles(host, expiry));
+    double freeMin = node.settings.get(Parameters.DISK_FREE_MIN);
+    pipes
+        .delivered()
+        .watch(
+            node.settings.folders(Parameters.DN_DATA_DIR),
+            totalBytes -> regions.disk.shortBelow((long) (freeMin * totalBytes)));
     regions.files.reportDamageTo(host::suspect);
     host.scrub(NodeOptions.scrub(node.settings));
     node.reconfiguration.onReload(
@@ -313,6 +322,7 @@ public final class DataNode implements AutoCloseable {
                 pipes.rowsFiles(),
                 regions.expiry,
                 regions.all::features,
+                pipes.delivered()::mayHaveFreed,
                 node.clock),
             pipes.sinkProbe(),
             pipes.history(),

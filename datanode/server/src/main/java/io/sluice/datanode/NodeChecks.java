@@ -182,14 +182,16 @@ final class NodeChecks {
   }
 
   private Optional<String> lowDisk() {
-    long spareBytes = regions.disk.spareBytes();
+    long freeableBytes = pipes.delivered().freeableBytes();
+    long spareBytes = regions.disk.spareBytes() + freeableBytes;
     long totalBytes =
         node.settings.folders(Parameters.DN_DATA_DIR).stream()
             .mapToLong(folder -> folder.toFile().getTotalSpace())
             .min()
             .orElseThrow();
     OptionalLong leftMs = forecasts.ofDisk(spareBytes, node.clock.nowMs());
-    if (leftMs.isPresent() && spareBytes > 0) {
+    // An edge that frees its history has no trend, but the size of its logs can look like one.
+    if (leftMs.isPresent() && spareBytes > 0 && freeableBytes < totalBytes / 4) {
       return Optional.of(
           "at the present rate, the data disk is full in about "
               + Durations.roughly(leftMs.getAsLong()));

@@ -22,6 +22,7 @@ import io.sluice.datanode.replication.replica.RegionOptions;
 import io.sluice.datanode.routing.DiskSpace;
 import io.sluice.datanode.rpc.ClientServerOptions;
 import io.sluice.storage.read.QueryMemory;
+import io.sluice.storage.region.compact.CompactionPlan;
 import io.sluice.storage.region.scrub.ScrubOptions;
 import io.sluice.storage.tsfile.read.ReadCacheOptions;
 import io.sluice.sync.receiver.CertificateList;
@@ -48,6 +49,9 @@ record NodeOptions(Settings settings) {
 
   /** Logs can reach twice their limit, so by default they take at most 4% of the disk. */
   private static final int LOG_DISK_PART = 50;
+
+  /** On a small disk, the regions of a log seal when it has grown by this fraction of the disk. */
+  private static final int ONE_LOG_DISK_PART = 25;
 
   private static final int OPEN_FILES_MAX = 500;
 
@@ -124,13 +128,13 @@ record NodeOptions(Settings settings) {
             : Math.min(Math.max(WRITE_BYTES_MIN, configured), heapBytes / 2);
     long logBytesMax = settings.get(Parameters.DN_UNSEALED_LOG_BYTES_MAX);
     return new RegionOptions(
-        sealBytes(heapBytes),
+        Math.min(sealBytes(heapBytes), Math.max(1 << 20, diskBytes / CompactionPlan.DISK_PART)),
         settings.get(Parameters.MEMTABLE_AGE_MS),
         settings.get(Parameters.PIPE_SEAL_DELAY_MS),
         writeBytesMax,
         writeBytesMax / IN_FLIGHT_PART,
         usual.writeWaitMs(),
-        usual.retiredLogBytes(),
+        Math.min(usual.retiredLogBytes(), diskBytes / ONE_LOG_DISK_PART),
         usual.keptLogBytesMax(),
         logBytesMax == 0 ? Math.min(writeBytesMax, diskBytes / LOG_DISK_PART) : logBytesMax);
   }

@@ -6,6 +6,7 @@ import io.sluice.storage.region.compact.Excess;
 import io.sluice.storage.region.compact.FreedRanges;
 import io.sluice.storage.region.compact.PipeFloor;
 import io.sluice.storage.region.compact.PipeFloors;
+import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.replica.LocalRegion;
 import java.util.HashSet;
 import java.util.List;
@@ -86,6 +87,16 @@ final class UnknownRegions implements AutoCloseable {
       @Override
       public List<FreedRanges.Pipe> pipesOf(UUID region) {
         return floors.pipesOf(region);
+      }
+
+      @Override
+      public boolean isFreeing(UUID region) {
+        return floors.isFreeing(region);
+      }
+
+      @Override
+      public Optional<LogEntry.FileOrder> nextFreeing(UUID region) {
+        return catalog.get().knows(region) ? floors.nextFreeing(region) : Optional.empty();
       }
 
       @Override

@@ -28,15 +28,13 @@ public final class Disks implements AutoCloseable {
   }
 
   void mount(LocalNode node) throws IOException, InterruptedException {
+    mount(node, CAPACITY_BYTES);
+  }
+
+  /** Gives a node that has never started a disk of this size. */
+  public void mount(LocalNode node, long bytes) throws IOException, InterruptedException {
     Path directory = Files.createDirectories(of(node));
-    require(
-        "mount",
-        "-t",
-        "tmpfs",
-        "-o",
-        "size=" + CAPACITY_BYTES,
-        "sluice-storm",
-        directory.toString());
+    require("mount", "-t", "tmpfs", "-o", "size=" + bytes, "sluice-storm", directory.toString());
     mounted.add(directory);
   }
 

@@ -3,6 +3,7 @@ package io.sluice.common.sync.manage;
 import io.sluice.common.path.PatternList;
 import io.sluice.common.sync.ManagedKind;
 import io.sluice.common.sync.PipeSelection;
+import io.sluice.common.sync.SinkAttribute;
 import io.sluice.common.time.TimePrecision;
 import java.util.Optional;
 
@@ -32,6 +33,15 @@ public sealed interface Directive {
   /** Returns what the sender must allow in addition to its managed selection. */
   Optional<ManagedKind> needs();
 
+  /**
+   * Returns whether this is the value of a {@link ManagedKind}, which is not stored in the pipe or
+   * its sink.
+   */
+  default boolean isDocument() {
+    return this instanceof Setting setting
+        && ManagedKind.ofSetting(setting.attribute()).isPresent();
+  }
+
   /** Returns whether the sender answers with an {@link AnswerTable}. */
   default boolean isInspection() {
     return this instanceof Request request && request.kind().isInspection();
@@ -46,12 +56,17 @@ public sealed interface Directive {
 
     @Override
     public Optional<ManagedKind> needs() {
-      return ManagedKind.ofSetting(attribute);
+      return freesDelivered() ? Optional.of(ManagedKind.TTL) : ManagedKind.ofSetting(attribute);
+    }
+
+    /** Returns whether it lets the sender remove delivered points, as a TTL does. */
+    public boolean freesDelivered() {
+      return attribute.equals(SinkAttribute.FREE_DELIVERED.key()) && Boolean.parseBoolean(value);
     }
 
     /** Returns the value for a status or a column: of a long document, its start and a checksum. */
     public String summary() {
-      if (needs().isEmpty()
+      if (!isDocument()
           || (value.length() <= SUMMARY_CHARS
               && value.chars().noneMatch(Character::isISOControl))) {
         return value;

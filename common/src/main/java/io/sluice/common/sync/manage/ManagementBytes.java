@@ -8,10 +8,13 @@ import io.sluice.common.value.Fields;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.time.DateTimeException;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.ToIntFunction;
 
 /**
@@ -21,6 +24,9 @@ import java.util.function.ToIntFunction;
 public final class ManagementBytes {
   private static final int SETTING = 0;
   static final int ITEMS_MAX = 1_000;
+
+  /** Travels among the settings, where receivers before 0.6.0 accept and show it. */
+  private static final String HISTORY_FROM = "history_from";
 
   private ManagementBytes() {}
 
@@ -58,8 +64,12 @@ public final class ManagementBytes {
 
   public static void write(DataOutput out, SenderStatus status) throws IOException {
     out.writeUTF(status.managedSelection());
-    out.writeInt(status.settings().size());
-    for (Map.Entry<String, String> setting : status.settings().entrySet()) {
+    Map<String, String> settings = new LinkedHashMap<>(status.settings());
+    status
+        .historyFromMs()
+        .ifPresent(ms -> settings.put(HISTORY_FROM, Instant.ofEpochMilli(ms).toString()));
+    out.writeInt(settings.size());
+    for (Map.Entry<String, String> setting : settings.entrySet()) {
       out.writeUTF(setting.getKey());
       out.writeUTF(setting.getValue());
     }
@@ -110,8 +120,19 @@ public final class ManagementBytes {
         readList(in, next -> Map.entry(next.readUTF(), next.readUTF()))) {
       settings.put(setting.getKey(), setting.getValue());
     }
+    OptionalLong historyFromMs = parseTime(settings.remove(HISTORY_FROM));
     return new SenderStatus(
-        managedSelection, settings, readOutcomes(in), in.readLong(), in.readLong());
+        managedSelection, settings, readOutcomes(in), in.readLong(), in.readLong(), historyFromMs);
+  }
+
+  private static OptionalLong parseTime(String text) {
+    try {
+      return text == null
+          ? OptionalLong.empty()
+          : OptionalLong.of(Instant.parse(text).toEpochMilli());
+    } catch (DateTimeException | ArithmeticException invalid) {
+      return OptionalLong.empty();
+    }
   }
 
   static <T> List<T> readList(DataInput in, Fields.Reader<T> item) throws IOException {

@@ -36,6 +36,15 @@ public record OptIn(ManagedSelection selection, Set<ManagedKind> kinds, List<Pip
     if (kind == ManagedKind.TTL && sent.isEmpty()) {
       return Optional.of("The sink has no pipe.");
     }
+    if (directive instanceof Directive.Setting setting && setting.freesDelivered()) {
+      return sent.stream()
+          .flatMap(pipe -> selection.firstOutside(pipe).stream())
+          .findFirst()
+          .map(
+              path ->
+                  "The pipe sends %s, which is outside the sender's managed_selection '%s'. Set free_delivered at the sender."
+                      .formatted(path, selection));
+    }
     for (PathPattern path : paths) {
       if (!selection.includes(path)) {
         return Optional.of(

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -15,13 +16,16 @@ import java.util.regex.Pattern;
  * @param managedSelection the value of the sink's attribute; empty if the sender has not opted in
  * @param settings the selection and the manageable attributes that the sink has, in display order
  * @param certificateExpiresAtMs in epoch milliseconds; 0 if the sender has no certificate
+ * @param historyFromMs the sender still stores all its points from this time on; empty if it has
+ *     none or does not say
  */
 public record SenderStatus(
     String managedSelection,
     Map<String, String> settings,
     Outcomes outcomes,
     long freeDiskBytes,
-    long certificateExpiresAtMs) {
+    long certificateExpiresAtMs,
+    OptionalLong historyFromMs) {
   static final int SETTINGS_MAX = 20;
   static final int NAME_CHARS_MAX = 64;
   private static final String KINDS = SinkAttribute.MANAGED_KINDS.key();
@@ -42,6 +46,22 @@ public record SenderStatus(
     settings = Collections.unmodifiableMap(limited);
   }
 
+  /** Creates the status of a sender without points. */
+  public SenderStatus(
+      String managedSelection,
+      Map<String, String> settings,
+      Outcomes outcomes,
+      long freeDiskBytes,
+      long certificateExpiresAtMs) {
+    this(
+        managedSelection,
+        settings,
+        outcomes,
+        freeDiskBytes,
+        certificateExpiresAtMs,
+        OptionalLong.empty());
+  }
+
   /** Returns whether the sender carries out directives. */
   public boolean isManaged() {
     return !managedSelection.isEmpty();
@@ -55,7 +75,7 @@ public record SenderStatus(
   /** Returns this status with other outcomes. */
   public SenderStatus with(Outcomes other) {
     return new SenderStatus(
-        managedSelection, settings, other, freeDiskBytes, certificateExpiresAtMs);
+        managedSelection, settings, other, freeDiskBytes, certificateExpiresAtMs, historyFromMs);
   }
 
   /** Returns this status with only what decides which directives are open. */
@@ -71,7 +91,8 @@ public record SenderStatus(
             : Map.of(),
         new Outcomes(states),
         freeDiskBytes,
-        certificateExpiresAtMs);
+        certificateExpiresAtMs,
+        historyFromMs);
   }
 
   /** Returns the total length of the texts, as a measure of memory. */

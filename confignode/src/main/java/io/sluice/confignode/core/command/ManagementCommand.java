@@ -100,7 +100,7 @@ public sealed interface ManagementCommand extends Command {
       Set<Long> statements =
           settings(image, scope::includes, attributes::contains)
               .map(StoredDirective::directive)
-              .filter(one -> one.needs().isPresent())
+              .filter(Directive::isDocument)
               .map(Directive::id)
               .collect(Collectors.toSet());
       List<String> rest =

@@ -169,7 +169,16 @@ public final class DiskSpace {
    * Returns whether optional data should go. This precedes {@link #missingBytes} and any refusal.
    */
   public boolean isShort() {
-    return spareBytes() < memory.bytes() + 2 * aheadBytes();
+    return freeBytes() < shortBelow(freeBytesMin);
+  }
+
+  /**
+   * Returns the free bytes below which a disk {@linkplain #isShort is short}, given those below
+   * which it is full.
+   */
+  public long shortBelow(long fullBelow) {
+    // While a memtable is written, both it and its file count against the limit.
+    return fullBelow + 2 * memory.bytes() + 2 * Math.min(fullBelow, AHEAD_BYTES_MAX);
   }
 
   private long aheadBytes() {

@@ -3,6 +3,7 @@ package io.sluice.datanode.continuous;
 import io.sluice.common.continuous.LogPosition;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.TimeSet;
 import io.sluice.storage.change.RemovalHistory;
 import io.sluice.storage.region.DeletionEffect;
@@ -13,7 +14,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** What users have deleted from the targets of a query. Not thread-safe. */
+/** What was removed from the targets of a query. Not thread-safe. */
 final class TargetHistory {
   private final RegionHistories histories;
   private final KnownRegions known;
@@ -52,6 +53,19 @@ final class TargetHistory {
             .filter(one -> !one.series() && one.effect().kind() != DeletionEffect.Kind.CORRECTION)
             .map(one -> one.effect().rows())
             .toList());
+  }
+
+  /** Returns the times of the results that may have expired or been freed. */
+  TimeRange freed(String path) {
+    List<String> nodes = PathPattern.split(path);
+    String device = String.join(".", nodes.subList(0, nodes.size() - 1));
+    return TimeRange.before(
+        histories.all().entrySet().stream()
+            .filter(one -> path.startsWith(histories.databaseOf(one.getKey()) + "."))
+            .mapToLong(one -> one.getValue().expired().ofDevice(device))
+            .filter(time -> time != Long.MAX_VALUE)
+            .max()
+            .orElse(Long.MIN_VALUE));
   }
 
   /** Returns the positions of the targets' regions, including those that this run has created. */

@@ -229,7 +229,8 @@ final class WindowRun {
           rules.add(
               rulesOf(
                   pass,
-                  new Target(path, unit.targets().get(path), targets.cleanedUp(path)),
+                  new Target(
+                      path, unit.targets().get(path), targets.cleanedUp(path), targets.freed(path)),
                   written,
                   first));
         }

@@ -61,9 +61,7 @@ final class Agenda {
           open.stream()
               .filter(setting -> setting.id() == single.get().id() && !setting.isAddress())
               .toList();
-      return statement.stream().anyMatch(setting -> setting.needs().isPresent())
-          ? statement
-          : List.of(single.get());
+      return statement.stream().anyMatch(Directive::isDocument) ? statement : List.of(single.get());
     }
     List<Directive.Setting> address = open.stream().filter(Directive.Setting::isAddress).toList();
     return address.stream().anyMatch(part -> isDue(part, nowMs)) ? address : List.of();

@@ -57,7 +57,11 @@ public record DirectiveExecutor(
     ManagedSettings.validate(
         settings.stream().map(one -> new Attribute(one.attribute(), one.value())).toList());
     List<ParsedSetting> parsed = new ArrayList<>();
-    for (ParsedSetting one : parser.parse(settings)) {
+    // What the sender has chosen itself needs no opt-in.
+    boolean frees = ManagedSettings.freesDelivered(pipe);
+    for (ParsedSetting one :
+        parser.parse(
+            settings.stream().filter(setting -> !(frees && setting.freesDelivered())).toList())) {
       parsed.add(
           one.setting().needs().orElse(null) == ManagedKind.OPCUA_NODES
               ? withCollectors(one.setting(), optIn)
@@ -69,12 +73,12 @@ public record DirectiveExecutor(
     }
     List<ByteBuffer> accepted =
         parsed.stream()
-            .filter(one -> one.setting().needs().isPresent())
+            .filter(one -> one.setting().isDocument())
             .map(one -> Fields.encode(one.receivedThrough(pipe.getSink().getName())::write))
             .toList();
     List<ReceivedQuery> prepared = prepare(pipe, optIn, parsed);
 
-    pipes.apply(pipe, receiver, settings.stream().filter(one -> one.needs().isEmpty()).toList());
+    pipes.apply(pipe, receiver, settings.stream().filter(one -> !one.isDocument()).toList());
     if (!accepted.isEmpty()) {
       RemoteFailure.check(configNode.call(node -> node.acceptSettings(accepted, prepared)));
     }
@@ -106,9 +110,7 @@ public record DirectiveExecutor(
 
   private void checkAgainstCluster(PipeInfo pipe, ParsedSetting parsed) throws StatusException {
     rejectIf(
-        parsed
-            .setting()
-            .needs()
+        ManagedKind.ofSetting(parsed.setting().attribute())
             .flatMap(catalog.index()::received)
             .flatMap(present -> present.accepted().obstacleFor(pipe.getSink().getName())));
     List<PathPattern> devices =

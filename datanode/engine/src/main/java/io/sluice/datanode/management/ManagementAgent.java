@@ -1,5 +1,6 @@
 package io.sluice.datanode.management;
 
+import io.sluice.common.pipe.PipeScopeConverter;
 import io.sluice.common.rpc.PipeInfo;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
@@ -18,6 +19,7 @@ import io.sluice.datanode.statement.pipe.ManagedSettings;
 import io.sluice.datanode.task.BackgroundTasks;
 import io.sluice.datanode.task.TaskProgress;
 import io.sluice.datanode.task.TaskResult;
+import io.sluice.storage.region.replica.LocalRegions;
 import io.sluice.sync.sender.net.LinkLostException;
 import io.sluice.sync.sender.port.PipeManagement;
 import java.nio.file.Path;
@@ -50,6 +52,7 @@ public final class ManagementAgent implements PipeManagement, AutoCloseable {
   private final AgendasFile file;
   private final MonotonicClock clock;
   private final ReportedDisk disk;
+  private final ReportedHistory history;
   private final Map<Long, Agenda> agendas;
   private final Map<Long, OptIn> optIns = new HashMap<>();
   private final Lane lane = Lane.serial("management");
@@ -76,6 +79,7 @@ public final class ManagementAgent implements PipeManagement, AutoCloseable {
    */
   public record Ports(
       PipeService pipes,
+      LocalRegions regions,
       DirectiveExecutor directed,
       BackgroundTasks tasks,
       BooleanSupplier responsible,
@@ -92,6 +96,7 @@ public final class ManagementAgent implements PipeManagement, AutoCloseable {
     this.file = new AgendasFile(path);
     this.clock = clock;
     this.disk = new ReportedDisk(ports.freeDiskBytes());
+    this.history = new ReportedHistory(ports.regions());
     this.agendas = file.read();
     this.storedText = AgendasFile.text(agendas);
     lane.repeat(0, INTERVAL_MS, this::turn);
@@ -272,7 +277,10 @@ public final class ManagementAgent implements PipeManagement, AutoCloseable {
         settings,
         agenda == null ? Outcomes.NONE : agenda.outcomes(),
         disk.freeBytes(clock.nowMs()),
-        ports.certificateExpiry().get().map(Instant::toEpochMilli).orElse(0L));
+        ports.certificateExpiry().get().map(Instant::toEpochMilli).orElse(0L),
+        history.start(PipeScopeConverter.of(pipe).selection(), clock.nowMs()).stream()
+            .map(ports.directed().pipes().precision()::toMs)
+            .findAny());
   }
 
   @Override

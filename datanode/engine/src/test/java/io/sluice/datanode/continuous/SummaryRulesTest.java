@@ -141,6 +141,20 @@ class SummaryRulesTest {
   }
 
   @Test
+  void aFreedTotalIsNotComputedAgainWithoutItsRetiredSeries() throws Exception {
+    Summaries.Query query = db.create("", TOTAL);
+    insert("root.r.a", "(@1, 1)");
+    insert("root.r.c", "(@1, 100)");
+    query.runAt(10);
+    db.run("DELETE TIMESERIES root.r.c.v");
+    db.removeExpired("root.s", "root.s.d", 10);
+    insert("root.r.a", "(@2, 1)");
+    query.runAt(20);
+    assertThat(results()).isEmpty();
+    assertThat(query.skipped()).containsExactly("DELETED 0-10");
+  }
+
+  @Test
   void aSeriesThatWasEmptiedBeforeTheQueryBlocksNoOther() throws Exception {
     insert("root.r.a", "(@1, 1)");
     insert("root.r.c", "(@1, 100)");

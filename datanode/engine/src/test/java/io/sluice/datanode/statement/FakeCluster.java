@@ -160,6 +160,7 @@ public final class FakeCluster extends FakeDatabases {
             () -> new CatalogIndex(catalog()),
             new TrustedTime(clock(), MonotonicClock.SYSTEM, 0, TrustedTime.UNKNOWN)),
         this::features,
+        () -> false,
         MonotonicClock.SYSTEM);
   }
 

@@ -35,7 +35,7 @@ class PipeAnswersTest extends ExecutedStatements {
       " Valid attributes: host, ip, port, user, password, keep_password, ssl, trust_store_path,"
           + " compression, rate_limit_bytes_per_second, heartbeat_interval_seconds, linger_ms,"
           + " backlog_order, priority, priority_linger_ms, byte_budget, rate_schedule, time_zone, proxy,"
-          + " proxy_user, proxy_password, managed_selection, managed_kinds.";
+          + " proxy_user, proxy_password, free_delivered, managed_selection, managed_kinds.";
 
   @Test
   void tlsIsRejectedBeforeAConfigNodeOf010CanDropIt() throws StatusException {

@@ -146,6 +146,22 @@ public final class BackupHolds implements BackupListener {
         : holds.getOrDefault(pipe.pipeNumber(), BackupHold.EXPECTED).lastPosition(region);
   }
 
+  /** Returns the log index after which some restored receiver would need the files of a region. */
+  long backedUpTo(UUID region) {
+    return sender.shipped(region).stream()
+        .mapToLong(pipe -> backedUpTo(pipe.pipeNumber(), region))
+        .reduce(Long.MAX_VALUE, Math::min);
+  }
+
+  /** Notes that the delivered points up to a log index are being freed. */
+  synchronized void giveUp(UUID region, long index) {
+    if (index > backedUpTo(region)) {
+      Map<UUID, Long> next = new HashMap<>(givenUp);
+      next.merge(region, index, Math::max);
+      givenUp = next;
+    }
+  }
+
   private long backedUpTo(long pipeNumber, UUID region) {
     BackupHold hold = holds.get(pipeNumber);
     return hold == null ? Long.MAX_VALUE : hold.backedUpTo(region);
@@ -222,7 +238,7 @@ public final class BackupHolds implements BackupListener {
   /**
    * Gives up the oldest kept files of the regions that lack space. One thread calls this regularly.
    */
-  void makeRoom() {
+  synchronized void makeRoom() {
     if (holds.isEmpty()) {
       givenUp = Map.of();
       return;
@@ -231,10 +247,7 @@ public final class BackupHolds implements BackupListener {
     Map<UUID, Long> next = new HashMap<>();
     for (LocalRegion region : regions.all()) {
       List<Shipped> pipes = sender.shipped(region.id());
-      long backedUp =
-          pipes.stream()
-              .mapToLong(pipe -> backedUpTo(pipe.pipeNumber(), region.id()))
-              .reduce(unselectedAfter(region), Math::min);
+      long backedUp = Math.min(backedUpTo(region.id()), unselectedAfter(region));
       long delivered =
           pipes.stream()
               .mapToLong(pipe -> deliveredTo(pipe, region.id()))

@@ -4,6 +4,7 @@ import io.sluice.storage.region.compact.Excess;
 import io.sluice.storage.region.compact.FreedRanges;
 import io.sluice.storage.region.compact.PipeFloor;
 import io.sluice.storage.region.compact.PipeFloors;
+import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.region.replica.LocalRegions;
 import io.sluice.sync.sender.report.Shipped;
@@ -28,6 +29,7 @@ final class PipeRetention implements PipeFloors {
   private final PipeBacklog backlog;
   private final BackupHolds holds;
   private final SwapMonitor swaps;
+  private final DeliveredHistory delivered;
 
   /**
    * Creates the view of a node's pipes.
@@ -43,7 +45,8 @@ final class PipeRetention implements PipeFloors {
       BooleanSupplier pipesComplete,
       PipeBacklog backlog,
       BackupHolds holds,
-      SwapMonitor swaps) {
+      SwapMonitor swaps,
+      DeliveredHistory delivered) {
     this.regions = regions;
     this.shipped = shipped;
     this.pipesKnown = pipesKnown;
@@ -51,6 +54,7 @@ final class PipeRetention implements PipeFloors {
     this.backlog = backlog;
     this.holds = holds;
     this.swaps = swaps;
+    this.delivered = delivered;
   }
 
   @Override
@@ -93,6 +97,16 @@ final class PipeRetention implements PipeFloors {
             pipe.deletions(),
             swaps.unmerged(pipe, region));
     return holds.adjust(floor, pipe, region.id());
+  }
+
+  @Override
+  public boolean isFreeing(UUID region) {
+    return delivered.isFreeing(region);
+  }
+
+  @Override
+  public Optional<LogEntry.FileOrder> nextFreeing(UUID region) {
+    return regions.find(region).flatMap(delivered::nextOrder);
   }
 
   @Override

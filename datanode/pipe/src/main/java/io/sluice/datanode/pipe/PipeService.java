@@ -70,6 +70,7 @@ public final class PipeService implements AutoCloseable {
   private final PipeTableHolder table;
   private final PipeBacklog backlog;
   private final BackupHolds holds;
+  private final DeliveredHistory delivered;
   private final SwapMonitor swaps;
   private final SelectionCheck selections;
   private final PipeFloors floors;
@@ -149,9 +150,25 @@ public final class PipeService implements AutoCloseable {
         new PipeReceivers(
             options.clusterId(), sender, options.contexts(), clusterRegions.precision());
     swaps = new SwapMonitor(localRegions, sender, files, receivers, clock);
+    var positions = new StoredPositions(options.folder().resolve("positions"));
+    delivered =
+        new DeliveredHistory(
+            localRegions,
+            clusterRegions,
+            new PipeDeliveries(table, sender, baselines, positions, options.dataNode()),
+            holds,
+            files.cutter(),
+            clock);
     floors =
         new PipeRetention(
-            localRegions, sender::shipped, table::inForce, table::complete, backlog, holds, swaps);
+            localRegions,
+            sender::shipped,
+            table::inForce,
+            table::complete,
+            backlog,
+            holds,
+            swaps,
+            delivered);
     selections =
         new SelectionCheck(
             table::runningPipes, localRegions, clusterRegions, sender::reportGeneral, clock);
@@ -244,6 +261,11 @@ public final class PipeService implements AutoCloseable {
     return holds;
   }
 
+  /** Returns what frees delivered points when a disk fills up. */
+  public DeliveredHistory delivered() {
+    return delivered;
+  }
+
   /** Applies a new configuration at once. */
   public void reload(SenderRules rules, int retriesMax) {
     receiver.replaceRules(rules);
@@ -296,6 +318,7 @@ public final class PipeService implements AutoCloseable {
   @Override
   public void close() {
     watch.shutdown();
+    delivered.close();
     selections.close();
     swaps.close();
     sender.close();

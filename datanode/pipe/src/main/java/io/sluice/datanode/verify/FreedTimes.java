@@ -6,6 +6,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.TimeSet;
+import io.sluice.common.ttl.ExpiredPoints;
 import io.sluice.datanode.request.RemovalHistoryRequest;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.storage.change.RemovalHistory;
@@ -26,11 +27,19 @@ public final class FreedTimes {
     return withDeletionsOf(List.of(), region);
   }
 
+  /**
+   * Returns the timestamps before which the region has freed points of each device. An unknown one
+   * counts as none.
+   */
+  static ExpiredPoints cutoffsOf(RegionAccess region) throws StatusException {
+    ExpiredPoints cutoffs = historyOf(List.of(), region).expired();
+    return cutoffs.ofAll() == Long.MAX_VALUE ? ExpiredPoints.NONE : cutoffs;
+  }
+
   /** Also includes the times that were deleted from some series. */
   static TimeSet withDeletionsOf(List<PathPattern> series, RegionAccess region)
       throws StatusException {
-    RemovalHistory history =
-        region.ask(new RemovalHistoryRequest(new RemovalHistory.Query(series, BEFORE_THE_LOG, 0)));
+    RemovalHistory history = historyOf(series, region);
     Stream<DeletionEffect> deletions =
         history.deletions().values().stream()
             .flatMap(List::stream)
@@ -41,5 +50,11 @@ public final class FreedTimes {
                 .distinct()
                 .toList())
         .union(TimeSet.of(TimeRange.before(history.expired().ofAny())));
+  }
+
+  private static RemovalHistory historyOf(List<PathPattern> series, RegionAccess region)
+      throws StatusException {
+    return region.ask(
+        new RemovalHistoryRequest(new RemovalHistory.Query(series, BEFORE_THE_LOG, 0)));
   }
 }

@@ -10,6 +10,7 @@ import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.TimeSet;
+import io.sluice.common.ttl.ExpiredPoints;
 import io.sluice.datanode.catalog.Expiry;
 import io.sluice.datanode.request.DeletedSeriesRequest;
 import io.sluice.datanode.request.DigestRequest;
@@ -28,6 +29,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -54,18 +56,22 @@ public final class PipeVerifier {
   private final RowsFiles rows;
   private final Expiry expiry;
   private final Supplier<ClusterFeatures> features;
+  private final BooleanSupplier freesDelivered;
   private final MonotonicClock clock;
 
   /**
    * @param rows writes the files that are sent to replace corrupt ones
    * @param expiry expired points are not compared
+   * @param freesDelivered whether the cluster may free points that no TTL hides
    */
   public PipeVerifier(
       Receiver.Reaching receivers,
       RowsFiles rows,
       Expiry expiry,
       Supplier<ClusterFeatures> features,
+      BooleanSupplier freesDelivered,
       MonotonicClock clock) {
+    this.freesDelivered = freesDelivered;
     this.features = features;
     this.receivers = receivers;
     this.rows = rows;
@@ -81,7 +87,20 @@ public final class PipeVerifier {
    */
   public RegionReport verify(VerifiedPipe pipe, RegionAccess region, String database)
       throws StatusException {
-    return within(pipe.times(), pipe, region, database);
+    return compare(
+        pipe.times(),
+        pipe,
+        region,
+        database,
+        () -> freesDelivered.getAsBoolean() ? FreedTimes.cutoffsOf(region) : ExpiredPoints.NONE);
+  }
+
+  /**
+   * The times before which rows are not compared because the sender has freed some. They can
+   * advance during a comparison.
+   */
+  private interface FreedCutoffs {
+    ExpiredPoints now() throws StatusException;
   }
 
   Progress progress(Progress.Feeds feeds) {
@@ -107,8 +126,14 @@ public final class PipeVerifier {
     return Math.max(startTimeMs, expiry.firstShownTime(expiry.ttl(database).shortestMs()));
   }
 
-  /** Like {@link #verify}, limited to a time range. */
+  /** Like {@link #verify}, for a time range of which the sender may have freed a part. */
   RegionReport within(TimeRange times, VerifiedPipe pipe, RegionAccess region, String database)
+      throws StatusException {
+    return compare(times, pipe, region, database, () -> ExpiredPoints.NONE);
+  }
+
+  private RegionReport compare(
+      TimeRange times, VerifiedPipe pipe, RegionAccess region, String database, FreedCutoffs freed)
       throws StatusException {
     receivers.requireUnrestricted(pipe.number());
     Progress progress = progress(pipe.feeds());
@@ -147,6 +172,7 @@ public final class PipeVerifier {
           break; // everything has expired
         }
         cutoffs.refresh();
+        ExpiredPoints freedBefore = freed.now();
         RegionComparison comparison =
             new RegionComparison(
                 query -> region.ask(new DigestRequest(query)),
@@ -155,7 +181,10 @@ public final class PipeVerifier {
                 ROWS_ASKED_MAX);
         while (compared < parts.size() && clock.nowMs() < confirmAtMs) {
           DigestPart part = parts.get(compared++);
-          long firstShownTime = expiry.firstShownTime(database, part.device());
+          long firstShownTime =
+              Math.max(
+                  expiry.firstShownTime(database, part.device()),
+                  freedBefore.ofDevice(part.device()));
           TimeRange left =
               cutoffs.unexpired(
                   part.device(),
@@ -172,7 +201,7 @@ public final class PipeVerifier {
         rows += comparison.rows();
         inherited.addAll(comparison.inherited());
         Outcome outcome =
-            confirm(comparison.found(), region, database, receiver, cutoffs, progress);
+            confirm(comparison.found(), region, database, receiver, cutoffs, freed, progress);
         differences.addAll(outcome.confirmed());
         unsettled += outcome.unsettled().size();
       }
@@ -216,6 +245,7 @@ public final class PipeVerifier {
       String database,
       Receiver receiver,
       ReceiverCutoffs cutoffs,
+      FreedCutoffs freed,
       Progress progress)
       throws StatusException {
     List<RowDifference> confirmed = new ArrayList<>();
@@ -223,9 +253,15 @@ public final class PipeVerifier {
     for (int round = 0; round < CONFIRMATIONS_MAX && !open.isEmpty(); round++) {
       // The receiver may have removed the files of rows that expired during the comparison.
       cutoffs.refresh();
+      ExpiredPoints freedBefore = freed.now();
       Confirmation confirmation =
           Confirmation.of(
-              cutoffs.unexpired(open), query -> region.ask(new DigestRequest(query)), receiver);
+              RowDifference.narrowed(
+                  cutoffs.unexpired(open),
+                  (device, times) ->
+                      times.intersect(new TimeRange(freedBefore.ofDevice(device), Long.MAX_VALUE))),
+              query -> region.ask(new DigestRequest(query)),
+              receiver);
       progress.awaitShipped(region);
       confirmed.addAll(confirmation.confirmed(device -> expiry.firstShownTime(database, device)));
       open = confirmation.unsettled();
@@ -242,7 +278,11 @@ public final class PipeVerifier {
    */
   public RegionReport repair(VerifiedPipe pipe, RegionAccess region, String database)
       throws StatusException {
-    RegionReport report = verify(pipe, region, database);
+    // An explicit range also reaches the late rows that the sender still has before its cutoff.
+    RegionReport report =
+        pipe.times().equals(pipe.scope().selection().times())
+            ? verify(pipe, region, database)
+            : within(pipe.times(), pipe, region, database);
     List<Resend.Part> parts =
         report.differences().stream()
             .filter(RowDifference::repairable)

@@ -2,7 +2,6 @@ package io.sluice.datanode.verify;
 
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,16 +44,7 @@ final class ReceiverCutoffs {
    * remain as upper bounds.
    */
   List<RowDifference> unexpired(List<RowDifference> found) {
-    List<RowDifference> left = new ArrayList<>();
-    for (RowDifference one : found) {
-      TimeRange span = unexpired(one.part().device(), one.span());
-      if (!span.empty()) {
-        left.add(
-            new RowDifference(
-                one.part(), span, one.missing(), one.changed(), one.extra(), one.exact()));
-      }
-    }
-    return left;
+    return RowDifference.narrowed(found, this::unexpired);
   }
 
   /** Returns what has been left out so far. */

@@ -3,6 +3,8 @@ package io.sluice.datanode.verify;
 import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.RangeHash;
 import io.sluice.common.time.TimeRange;
+import java.util.List;
+import java.util.function.BiFunction;
 
 /**
  * A run of neighbouring rows that differ between the two clusters.
@@ -26,5 +28,25 @@ public record RowDifference(
   /** Whether resending rows would remove some of the difference. */
   public boolean repairable() {
     return missing > 0 || changed > 0 || !exact;
+  }
+
+  /**
+   * Limits differences to some times of their devices. Their numbers of rows remain as upper
+   * bounds.
+   */
+  static List<RowDifference> narrowed(
+      List<RowDifference> found, BiFunction<String, TimeRange, TimeRange> narrow) {
+    return found.stream()
+        .map(
+            one ->
+                new RowDifference(
+                    one.part,
+                    narrow.apply(one.part.device(), one.span),
+                    one.missing,
+                    one.changed,
+                    one.extra,
+                    one.exact))
+        .filter(one -> !one.span.empty())
+        .toList();
   }
 }

@@ -302,6 +302,7 @@ public final class PipeNode extends LoopbackNode {
         pipes.rowsFiles(),
         expiry,
         clusterRegions::features,
+        pipes.delivered()::mayHaveFreed,
         MonotonicClock.SYSTEM);
   }
 

@@ -49,7 +49,14 @@ class PipeRetentionTest {
   private List<PipeFloor> floors(PipeNode node, boolean tableComplete) {
     var holds = new BackupHolds(node.host(), null, null, folder.resolve("holds"));
     return new PipeRetention(
-            node.host(), region -> List.of(), () -> true, () -> tableComplete, null, holds, null)
+            node.host(),
+            region -> List.of(),
+            () -> true,
+            () -> tableComplete,
+            null,
+            holds,
+            null,
+            null)
         .of(node.regions().get(0).id())
         .orElseThrow();
   }

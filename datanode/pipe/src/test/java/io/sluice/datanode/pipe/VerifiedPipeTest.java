@@ -67,6 +67,7 @@ class VerifiedPipeTest extends ConnectedClusters {
             edge.pipes().rowsFiles(),
             edge.expiry,
             edge.clusterRegions::features,
+            () -> false,
             MonotonicClock.SYSTEM);
     return onEachRegionOfTheEdge(
         (region, database) ->

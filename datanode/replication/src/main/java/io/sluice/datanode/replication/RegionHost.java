@@ -27,10 +27,7 @@ import io.sluice.storage.region.RegionMember;
 import io.sluice.storage.region.RegionRefusedException;
 import io.sluice.storage.region.ReplicaState;
 import io.sluice.storage.region.SharedLogPlace;
-import io.sluice.storage.region.compact.Excess;
 import io.sluice.storage.region.compact.FileExpiry;
-import io.sluice.storage.region.compact.FreedRanges;
-import io.sluice.storage.region.compact.PipeFloor;
 import io.sluice.storage.region.compact.PipeFloors;
 import io.sluice.storage.region.replica.FirstEntries;
 import io.sluice.storage.region.replica.LocalRegion;
@@ -120,7 +117,7 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
             corrupt,
             new Compaction.Tools(
                 files,
-                new CurrentFloors(),
+                () -> floors,
                 () -> expiry,
                 () -> features.get(),
                 corrupt,
@@ -206,29 +203,6 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
   /** From now on files are merged, where they are led here, as far as pipes allow it. */
   public void mergeAsAllowedBy(PipeFloors pipes) {
     floors = pipes;
-  }
-
-  /** Regions are opened before it is known which pipes there are. */
-  private final class CurrentFloors implements PipeFloors {
-    @Override
-    public Optional<List<PipeFloor>> of(UUID region) {
-      return floors.of(region);
-    }
-
-    @Override
-    public List<FreedRanges.Pipe> pipesOf(UUID region) {
-      return floors.pipesOf(region);
-    }
-
-    @Override
-    public boolean hasExcess(UUID region) {
-      return floors.hasExcess(region);
-    }
-
-    @Override
-    public Optional<Excess> takeExcess(UUID region) {
-      return floors.takeExcess(region);
-    }
   }
 
   /** From now on regions without a log of their own are where {@code places} says. */

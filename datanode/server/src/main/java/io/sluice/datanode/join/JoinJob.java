@@ -135,6 +135,9 @@ record JoinJob(OwnCluster cluster, ManagedCertificates managed, MonotonicClock c
                   BoxName.PIPE,
                   patterns.equals("root.**") ? "its data" : patterns,
                   BoxName.prefix(request.name())));
+      if (ManagedSettings.freesDelivered(pipe)) {
+        text.append(" When the disk fills up, the edge frees its oldest delivered data.");
+      }
     } else {
       text.append(
           "The pipe %1$s does not send yet, and keeps trying. See SHOW PIPE %1$s DETAILS."

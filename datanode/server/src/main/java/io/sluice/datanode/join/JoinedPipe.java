@@ -30,14 +30,16 @@ import java.util.Optional;
  */
 final class JoinedPipe {
   /** Together with the sync window of MQTT, the linger keeps the lag below two seconds. */
-  private static final Map<String, String> METERED_LINK =
+  private static final Map<String, String> DEFAULTS =
       Map.of(
           SinkAttribute.COMPRESSION.key(),
           "zstd",
           SinkAttribute.LINGER_MS.key(),
           "1400",
           SinkAttribute.PRIORITY_LINGER_MS.key(),
-          "0");
+          "0",
+          SinkAttribute.FREE_DELIVERED.key(),
+          "true");
 
   private static final List<PathPattern> EVERYTHING = List.of(PathPattern.parse("root.**"));
 
@@ -118,7 +120,7 @@ final class JoinedPipe {
   }
 
   private void writeSink(BoxLogin login, String trustStore, boolean first) throws StatusException {
-    Map<String, String> values = new HashMap<>(first ? METERED_LINK : Map.of());
+    Map<String, String> values = new HashMap<>(first ? DEFAULTS : Map.of());
     sink.ifPresent(present -> values.keySet().removeAll(ManagedSettings.of(present).keySet()));
     values.keySet().removeAll(stored.keySet());
     values.putAll(request.link().texts());

@@ -56,6 +56,12 @@ public final class CompactionPlan {
   static final long FULL_FILE_BYTES = RUN_BYTES_MAX / 2;
 
   /**
+   * On a small disk, a file has at most this fraction of it, so that it can be rewritten, or copied
+   * for a pipe, when the disk is nearly full.
+   */
+  public static final int DISK_PART = 48;
+
+  /**
    * The fixed cost of a merge, in bytes; without it, merging two tiny files would always be best.
    */
   private static final long ORDER_BYTES = 1 << 20;
@@ -66,6 +72,8 @@ public final class CompactionPlan {
   private final RegionImage image;
   private final List<SealedFile> files;
   private final boolean many;
+  private final long routeBytesMax;
+  private final long fullFileBytes;
   private final List<PipeFloor> floors;
   private final long settledIndex;
   private final Predicate<SealedFile> leftAlone;
@@ -80,11 +88,15 @@ public final class CompactionPlan {
       RegionImage image,
       List<PipeFloor> floors,
       long settledIndex,
+      long diskBytes,
       Predicate<SealedFile> leftAlone) {
     this.image = image;
     this.files = image.files();
+    this.routeBytesMax =
+        diskBytes == 0 ? RUN_BYTES_MAX : Math.min(RUN_BYTES_MAX, diskBytes / DISK_PART);
+    this.fullFileBytes = Math.min(FULL_FILE_BYTES, routeBytesMax / 2);
     this.many =
-        files.stream().filter(file -> file.lengthBytes() < FULL_FILE_BYTES).count() >= MANY_FILES;
+        files.stream().filter(file -> file.lengthBytes() < fullFileBytes).count() >= MANY_FILES;
     this.floors = floors;
     this.settledIndex = settledIndex;
     this.leftAlone = leftAlone;
@@ -102,6 +114,7 @@ public final class CompactionPlan {
    * @param floors of every pipe
    * @param settledIndex a loaded file above it may still be asked for by another replica, which has
    *     not applied its entry: it is left alone while there are few files
+   * @param diskBytes the size of the disk; 0 if it is unknown
    * @param leftAlone files that cannot be merged
    * @return empty when no merge is worth its cost
    */
@@ -109,12 +122,13 @@ public final class CompactionPlan {
       RegionImage durable,
       List<PipeFloor> floors,
       long settledIndex,
+      long diskBytes,
       Predicate<SealedFile> leftAlone) {
     if (!possible(durable)) {
       return Optional.empty();
     }
     List<SealedFile> files = durable.files();
-    Run best = new CompactionPlan(durable, floors, settledIndex, leftAlone).best();
+    Run best = new CompactionPlan(durable, floors, settledIndex, diskBytes, leftAlone).best();
     if (best == null) {
       return Optional.empty();
     }
@@ -159,7 +173,7 @@ public final class CompactionPlan {
       for (int to = from + 1; to <= files.size() && segments[to - 1] == segments[from]; to++) {
         sizes.add(files.get(to - 1));
         if (sizes.routeFilesMax() > ROUTE_FILES_MAX
-            || sizes.routeBytesMax() > RUN_BYTES_MAX
+            || sizes.routeBytesMax() > routeBytesMax
             || to - from > FileMerge.inputsMax(sizes.routes())
             || sizes.bytes() > bytesMax) {
           break;
@@ -178,7 +192,7 @@ public final class CompactionPlan {
       return run.cheaperThan(best);
     }
     boolean manyFewer = run.to() - run.from() >= RUN_FILES && run.saved() >= RUN_SAVED;
-    return (manyFewer || run.bytes() >= FULL_FILE_BYTES) && run.longerThan(best);
+    return (manyFewer || run.bytes() >= fullFileBytes) && run.longerThan(best);
   }
 
   /** For each file a segment number; adjacent files with the same number may be merged. */

@@ -109,6 +109,19 @@ public record FileMerge(
         Optional.empty());
   }
 
+  /** Returns the free disk space without which it must wait. */
+  public long neededBytes() {
+    return neededFor(
+        expiry.orElse(null) instanceof LogEntry.FreePoints free
+            ? free.keptBytes()
+            : inputs.stream().mapToLong(SealedFile::lengthBytes).sum());
+  }
+
+  /** Leaves as much again for new rows, which are more important. */
+  static long neededFor(long writtenBytes) {
+    return 2 * writtenBytes;
+  }
+
   /** Number of the output that gets an input's points. */
   public int outputOf(SealedFile input) {
     for (int i = 0; i < outputs.size(); i++) {
@@ -125,9 +138,7 @@ public record FileMerge(
    */
   public List<TimeRange> hidden(RegionImage image, SealedFile input, SeriesKey series) {
     if (expiry.isPresent()) {
-      return expiry.get().appliesTo(series.device())
-          ? List.of(new TimeRange(Long.MIN_VALUE, expiry.get().beforeMs() - 1))
-          : List.of();
+      return expiry.get().series().test(series) ? List.of(expiry.get().times()) : List.of();
     }
     List<Hidden> deletions = image.hidden().get(series);
     if (deletions == null) {

@@ -104,12 +104,12 @@ public final class FreedRanges {
       return freed(
           file,
           file.times(),
-          pipe -> !unsent.drop().concerns(pipe.number) && selects(pipe, file, device -> true));
+          pipe -> !unsent.drop().concerns(pipe.number) && selects(pipe, file, key -> true));
     } else if (order instanceof LogEntry.ExpiryOfPoints expiry) {
       return freed(
           file,
-          file.times().intersect(TimeRange.before(expiry.beforeMs())),
-          pipe -> selects(pipe, file, expiry::appliesTo));
+          file.times().intersect(expiry.times()),
+          pipe -> selects(pipe, file, expiry.series()));
     }
     return deleted(
         file,
@@ -171,17 +171,13 @@ public final class FreedRanges {
         pipe -> !pipe.deletions && selectsAny(pipe, deleted.keySet().stream()));
   }
 
-  private boolean selects(Pipe pipe, SealedFile file, Predicate<String> devices) {
+  private boolean selects(Pipe pipe, SealedFile file, Predicate<SeriesKey> removed) {
     return pipe.selection.patterns().equals(PipeSelection.ALL.patterns())
         || contents
             .apply(file)
             .map(
                 index ->
-                    selectsAny(
-                        pipe,
-                        index.series().stream()
-                            .map(SeriesInfo::key)
-                            .filter(key -> devices.test(key.device()))))
+                    selectsAny(pipe, index.series().stream().map(SeriesInfo::key).filter(removed)))
             .orElse(true);
   }
 

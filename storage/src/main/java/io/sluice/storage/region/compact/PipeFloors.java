@@ -1,5 +1,6 @@
 package io.sluice.storage.region.compact;
 
+import io.sluice.storage.region.entry.LogEntry;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -19,6 +20,19 @@ public interface PipeFloors {
   /** Returns the pipes that select the region's database. */
   default List<FreedRanges.Pipe> pipesOf(UUID region) {
     return List.of();
+  }
+
+  /** Returns whether the disk needs some of the region's delivered points to go. */
+  default boolean isFreeing(UUID region) {
+    return false;
+  }
+
+  /**
+   * Returns the next order that frees delivered points. Unlike the other methods, it may read
+   * files.
+   */
+  default Optional<LogEntry.FileOrder> nextFreeing(UUID region) {
+    return Optional.empty();
   }
 
   /** Whether {@link #takeExcess} has an answer. */

@@ -63,26 +63,45 @@ public final class FileLayout {
   public Optional<Step> next(Predicate<FileMerge> possible) {
     Spans waiting = new Spans();
     Spans waitingMerges = new Spans();
+    List<SealedFile> unfreed = new ArrayList<>();
     for (FileOrders.Order order : applied.orders().pending()) {
       if (!isDue(order)) {
         break;
       }
-      List<SealedFile> removed = removedAtOnce(order, waitingMerges);
+      boolean revives = mayRevive(order.what(), unfreed);
+      List<SealedFile> removed = revives ? List.of() : removedAtOnce(order, waitingMerges);
       if (!removed.isEmpty()) {
         return Optional.of(new Step(order, removed, Optional.empty(), false));
       }
-      if (!waiting.overlap(order.what())) {
+      if (!revives && !waiting.overlap(order.what())) {
         Step step = step(order);
         if (step.rewrite().map(possible::test).orElse(true)) {
           return Optional.of(step);
         }
       }
       waiting.add(order.what());
+      if (order.what() instanceof LogEntry.ExpiryOfPoints expiry
+          && (revives || expiry instanceof LogEntry.FreePoints)) {
+        inputsOf(expiry)
+            .forEach(file -> unfreed.add(file.withTimes(file.times().intersect(expiry.times()))));
+      }
       if (order.what() instanceof LogEntry.Compact) {
         waitingMerges.add(order.what());
       }
     }
     return Optional.empty();
+  }
+
+  /** No TTL hides freed points, so a value that has replaced one of them must not go first. */
+  private boolean mayRevive(LogEntry.FileOrder order, List<SealedFile> unfreed) {
+    return order instanceof LogEntry.ExpiryOfPoints
+        && unfreed.stream()
+            .filter(older -> older.end() <= order.after())
+            .anyMatch(
+                older ->
+                    inputsOf(order).stream()
+                        .map(SealedFile::times)
+                        .anyMatch(older.times()::overlaps));
   }
 
   private Step step(FileOrders.Order order) {
@@ -128,8 +147,8 @@ public final class FileLayout {
             .filter(file -> changes(order.what(), file))
             .findFirst()
             .map(file -> FileMerge.withoutExpired(order, file));
-    // The times of a file do not show whether single devices have been removed from it.
-    boolean finishes = rewrite.isEmpty() || order.what() instanceof LogEntry.ExpireDevices;
+    // The times of a file do not show whether single series have been removed from it.
+    boolean finishes = rewrite.isEmpty() || !(order.what() instanceof LogEntry.ExpirePoints);
     return new Step(order, List.of(), rewrite, finishes);
   }
 

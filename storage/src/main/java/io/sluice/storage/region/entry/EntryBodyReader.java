@@ -64,6 +64,7 @@ final class EntryBodyReader {
   static final int RESTORED_LEADER = 91;
   static final int DELETION_WITH_EFFECT = 93;
   static final int RECORD_REMOVALS = 94;
+  static final int FREE_POINTS = 95;
 
   private EntryBodyReader() {}
 
@@ -170,6 +171,8 @@ final class EntryBodyReader {
       case EXPIRE:
         long beforeMs = in.getLong();
         return new LogEntry.Expire(beforeMs, in.getLong());
+      case FREE_POINTS:
+        return new LogEntry.FreePoints(in.getLong(), in.getLong(), FreeablePointsFields.read(in));
       case EXPIRE_DEVICES:
         return new LogEntry.ExpireDevices(
             in.getLong(),

@@ -19,6 +19,7 @@ import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.Deletion;
 import io.sluice.storage.region.DeletionEffect;
 import io.sluice.storage.region.Delivery;
+import io.sluice.storage.region.FreeablePoints;
 import io.sluice.storage.region.Removals;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SelectionStep;
@@ -31,6 +32,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.apache.tsfile.file.metadata.enums.CompressionType;
 import org.apache.tsfile.file.metadata.enums.TSEncoding;
@@ -437,7 +439,11 @@ public sealed interface LogEntry {
   sealed interface ExpiryOfPoints extends FileOrder {
     long beforeMs();
 
-    boolean appliesTo(String device);
+    default TimeRange times() {
+      return TimeRange.before(beforeMs());
+    }
+
+    Predicate<SeriesKey> series();
   }
 
   /**
@@ -510,8 +516,8 @@ public sealed interface LogEntry {
    */
   record ExpirePoints(long after, long last, long beforeMs) implements ExpiryOfPoints {
     @Override
-    public boolean appliesTo(String device) {
-      return true;
+    public Predicate<SeriesKey> series() {
+      return key -> true;
     }
   }
 
@@ -533,8 +539,35 @@ public sealed interface LogEntry {
     }
 
     @Override
-    public boolean appliesTo(String device) {
-      return devices.contains(device);
+    public Predicate<SeriesKey> series() {
+      return key -> devices.contains(key.device());
+    }
+  }
+
+  /**
+   * Removes delivered points from the file that ends at {@code last}, which has other points too.
+   *
+   * @param keptBytes the estimated size of what remains
+   */
+  record FreePoints(long last, long keptBytes, FreeablePoints points) implements ExpiryOfPoints {
+    @Override
+    public long after() {
+      return last - 1;
+    }
+
+    @Override
+    public long beforeMs() {
+      return times().last() + 1;
+    }
+
+    @Override
+    public TimeRange times() {
+      return points.times();
+    }
+
+    @Override
+    public Predicate<SeriesKey> series() {
+      return points.series();
     }
   }
 

@@ -250,6 +250,8 @@ public final class LogEntryBytes {
       return EntryBodyReader.EXPIRE;
     } else if (entry instanceof LogEntry.ExpireDevices) {
       return EntryBodyReader.EXPIRE_DEVICES;
+    } else if (entry instanceof LogEntry.FreePoints) {
+      return EntryBodyReader.FREE_POINTS;
     } else if (entry instanceof LogEntry.ExpirePoints) {
       return EntryBodyReader.EXPIRE_POINTS;
     } else if (entry instanceof LogEntry.RemoveDeleted) {
@@ -383,6 +385,10 @@ public final class LogEntryBytes {
       out.writeLong(expire.beforeMs());
       out.writeLong(expire.last());
       EntryFields.writePatterns(out, expire.devices().stream().map(PathPattern::parse).toList());
+    } else if (entry instanceof LogEntry.FreePoints free) {
+      out.writeLong(free.last());
+      out.writeLong(free.keptBytes());
+      FreeablePointsFields.write(out, free.points());
     } else if (entry instanceof LogEntry.ExpirePoints expire) {
       out.writeLong(expire.after());
       out.writeLong(expire.last());

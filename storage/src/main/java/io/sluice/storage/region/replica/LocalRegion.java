@@ -41,6 +41,9 @@ public interface LocalRegion extends AutoCloseable {
 
   ReplicaState state();
 
+  /** Makes a leader plan its next merge or removal now. Does not block. */
+  default void lookForMerges() {}
+
   /**
    * Completes once the entry is on disk and applied; never exceptionally. At a limit of memory it
    * blocks the caller for a bounded time before it answers Unavailable: never call it from an event

@@ -33,11 +33,6 @@ import java.util.function.Predicate;
  * removed at the next opening. One thread at a time.
  */
 final class FileMerges {
-  /**
-   * The disk must have this many times the space that a merge needs, since new rows are more
-   * important.
-   */
-  private static final int FREE_TIMES_MIN = 2;
 
   private final RegionFolder folder;
   private final DurableRegion disk;
@@ -106,8 +101,7 @@ final class FileMerges {
   }
 
   private Optional<String> obstacle(FileMerge merge, Predicate<Path> corrupt, long freeBytes) {
-    long neededBytes =
-        FREE_TIMES_MIN * merge.inputs().stream().mapToLong(SealedFile::lengthBytes).sum();
+    long neededBytes = merge.neededBytes();
     if (freeBytes < neededBytes) {
       return Optional.of("a merge of its files needs " + neededBytes + " free bytes on the disk");
     }
@@ -129,7 +123,7 @@ final class FileMerges {
     if (next.order().what() instanceof LogEntry.ExpireDevices some) {
       new ExpiryMark(folder)
           .cover(inputs, some.beforeMs(), time -> ExpiredPoints.before(time, some.devices()));
-    } else if (next.order().what() instanceof LogEntry.ExpirePoints all) {
+    } else if (next.order().what() instanceof LogEntry.ExpiryOfPoints all) {
       new ExpiryMark(folder).cover(inputs, all.beforeMs(), ExpiredPoints::before);
     } else if (next.order().what() instanceof LogEntry.Expire expire) {
       new ExpiryMark(folder).cover(inputs, expire.beforeMs(), ExpiredPoints::before);

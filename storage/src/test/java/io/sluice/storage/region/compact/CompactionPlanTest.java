@@ -49,7 +49,7 @@ class CompactionPlanTest {
   }
 
   private static Optional<Compact> plan(RegionImage image, PipeFloor... floors) {
-    return CompactionPlan.next(image, List.of(floors), Long.MAX_VALUE, file -> false);
+    return CompactionPlan.next(image, List.of(floors), Long.MAX_VALUE, 0, file -> false);
   }
 
   @Test
@@ -173,14 +173,14 @@ class CompactionPlanTest {
       image = image.replay(new Change.FileAdded(file(10 * i, MB, true)));
     }
     image = image.replay(new Change.Advanced(1, 100, 0));
-    assertThat(CompactionPlan.next(image, List.of(), 79, file -> false)).isEmpty();
-    assertThat(CompactionPlan.next(image, List.of(), 80, file -> false))
+    assertThat(CompactionPlan.next(image, List.of(), 79, 0, file -> false)).isEmpty();
+    assertThat(CompactionPlan.next(image, List.of(), 80, 0, file -> false))
         .contains(new Compact(RegionImage.NOTHING, 80, true));
   }
 
   @Test
   void filesThatCannotBeMergedAreLeftAlone() {
-    assertThat(CompactionPlan.next(equalFiles(16), List.of(), 1_000, file -> file.end() == 80))
+    assertThat(CompactionPlan.next(equalFiles(16), List.of(), 1_000, 0, file -> file.end() == 80))
         .contains(new Compact(80, 160, true));
   }
 
@@ -248,5 +248,12 @@ class CompactionPlanTest {
     FileMerge merge = FileMerge.of(5_000, plan(image).orElseThrow(), image);
     assertThat(merge.inputs()).hasSize(3_000);
     assertThat(merge.outputs()).hasSize(1_000);
+  }
+
+  @Test
+  void aSmallDiskGetsSmallFiles() {
+    assertThat(
+            CompactionPlan.next(equalFiles(8), List.of(), Long.MAX_VALUE, 200 * MB, file -> false))
+        .contains(new Compact(RegionImage.NOTHING, 40, true));
   }
 }

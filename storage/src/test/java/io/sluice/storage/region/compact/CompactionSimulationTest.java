@@ -66,7 +66,7 @@ class CompactionSimulationTest {
 
   private void order() {
     if (ordered.isEmpty()) {
-      CompactionPlan.next(image, floors, index, file -> false).ifPresent(ordered::add);
+      CompactionPlan.next(image, floors, index, 0, file -> false).ifPresent(ordered::add);
     }
   }
 

@@ -2,8 +2,10 @@ package io.sluice.storage.region.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.sync.Route;
 import io.sluice.common.time.TimeRange;
+import io.sluice.storage.region.FreeablePoints;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.UnsentDrop;
 import io.sluice.storage.region.entry.LogEntry;
@@ -14,6 +16,7 @@ import io.sluice.storage.region.image.FileOrders;
 import io.sluice.storage.region.image.RegionImage;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -123,5 +126,22 @@ class FileLayoutTest {
                 file(40, RECEIVED)));
 
     assertThat(pending(new Compact(-1, 40, true)).mustMergeBeforeSending(30)).isTrue();
+  }
+
+  @Test
+  void removalWaitsForTheFreeingOfValuesThatItMayHaveReplaced() {
+    image =
+        image.withFiles(
+            List.of(
+                file(10, Route.HERE),
+                file(20, Route.HERE).withTimes(new TimeRange(50, 200)),
+                file(30, Route.HERE)));
+    var free =
+        new LogEntry.FreePoints(
+            10, 1, new FreeablePoints(PipeSelection.ALL, Set.of()).within(TimeRange.before(101)));
+    assertThat(
+            removedWithoutRoom(
+                pending(free, new ExpirePoints(10, 20, 201), new ExpirePoints(20, 30, 301))))
+        .containsExactly(30L);
   }
 }

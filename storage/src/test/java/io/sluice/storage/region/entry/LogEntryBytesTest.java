@@ -32,6 +32,7 @@ import io.sluice.storage.region.DeletionEffect;
 import io.sluice.storage.region.Delivery;
 import io.sluice.storage.region.DroppedPipe;
 import io.sluice.storage.region.Fingerprints;
+import io.sluice.storage.region.FreeablePoints;
 import io.sluice.storage.region.FreedRange;
 import io.sluice.storage.region.Loss;
 import io.sluice.storage.region.PassedRange;
@@ -71,6 +72,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.LongStream;
@@ -483,6 +485,10 @@ class LogEntryBytesTest {
         new LogEntry.RemoveDeleted(1),
         new LogEntry.ExpirePoints(1, 2, 3),
         new LogEntry.ExpireDevices(1, 2, new TreeSet<>(List.of("root.v.d0"))),
+        new LogEntry.FreePoints(
+            1,
+            2,
+            new FreeablePoints(PipeSelection.from(3), Set.of(new SeriesKey("root.v.d0", "s")))),
         new LogEntry.RecordRemovals(Removals.ofFetchFrom(1)));
   }
 

@@ -60,7 +60,7 @@ public record ResultRules(Pass pass, SourceFacts facts, Target target, StaleWind
       var window = new TimeRange(start, pass.grid().next(start) - 1);
       boolean isStored = stored.containsKey(start);
       Optional<Cause> obstacle = lost.cause(start);
-      if (obstacle.isEmpty() && isStored) {
+      if (obstacle.isEmpty() && (isStored || (target.freed().contains(start) && mayAdd(start)))) {
         obstacle = protection(start, lost, inherited);
       }
       if (pass.purpose() == Pass.Purpose.FORCE) {

@@ -111,7 +111,7 @@ public record ManagementStatements(
     ManagedSettings.validate(set.attributes())
         .forEach((name, value) -> settings.add(new Directive.Setting(0, user, name, value)));
     if ((!set.pipe().isEmpty() || settings.stream().anyMatch(Directive.Setting::isAddress))
-        && settings.stream().anyMatch(one -> one.needs().isPresent())) {
+        && settings.stream().anyMatch(Directive::isDocument)) {
       throw new StatusException(
           StatusCode.PIPESINK_ERROR,
           "MQTT rules, TTLs and continuous queries concern the whole sender. Set them without PIPE, host and port.");

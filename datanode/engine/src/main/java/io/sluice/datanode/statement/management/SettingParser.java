@@ -64,7 +64,7 @@ public record SettingParser(
   }
 
   private ParsedSetting parse(Directive.Setting setting) throws StatusException, SqlException {
-    ManagedKind kind = setting.needs().orElse(null);
+    ManagedKind kind = ManagedKind.ofSetting(setting.attribute()).orElse(null);
     if (kind == ManagedKind.MQTT_RULES) {
       return new ParsedSetting(setting, mqtt.affectedSeries(setting.value()));
     } else if (kind == ManagedKind.OPCUA_NODES) {
@@ -85,7 +85,7 @@ public record SettingParser(
   private static ParsedSetting requireSmall(ParsedSetting parsed) {
     IntSummaryStatistics chars =
         parsed.paths().stream().mapToInt(path -> path.toString().length()).summaryStatistics();
-    if (parsed.setting().needs().isPresent()
+    if (parsed.setting().isDocument()
         && (chars.getCount() > ReceivedSetting.ITEMS_MAX || chars.getMax() > PATH_CHARS_MAX)) {
       throw new IllegalArgumentException(
           "it concerns more than %d paths, or one of more than %d characters. Use wildcards."

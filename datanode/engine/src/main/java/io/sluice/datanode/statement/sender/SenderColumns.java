@@ -44,7 +44,8 @@ final class SenderColumns {
           reported(
               "CertificateExpires",
               Listing.Type.TIME,
-              SenderManagement._Fields.CERTIFICATE_EXPIRES_AT_MS));
+              SenderManagement._Fields.CERTIFICATE_EXPIRES_AT_MS),
+          reported("HistoryFrom", Listing.Type.TIME, SenderManagement._Fields.HISTORY_FROM_MS));
 
   private SenderColumns() {}
 

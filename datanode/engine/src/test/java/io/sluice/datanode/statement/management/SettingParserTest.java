@@ -101,4 +101,19 @@ class SettingParserTest {
     assertThat(stored.ttlRules()).containsEntry("root.6M.**", 90_000L);
     assertThat(SettingParser.noteOn(stored.setting())).contains("1mo30s");
   }
+
+  @Test
+  void freeingNeedsTheKindTtlAndAllThatIsSent() throws StatusException {
+    var withoutTtl = new OptIn(OPT_IN.selection(), Set.of(), OPT_IN.sent());
+    var sendingMore = new OptIn(OPT_IN.selection(), OPT_IN.kinds(), List.of(PipeSelection.ALL));
+    List<ParsedSetting> on = parse("free_delivered", "TRUE");
+    assertThat(ParsedSetting.obstacle(on, OPT_IN, Optional.empty())).isEmpty();
+    assertThat(ParsedSetting.obstacle(on, withoutTtl, Optional.empty()))
+        .contains(ManagedKind.TTL.notAllowed());
+    assertThat(ParsedSetting.obstacle(on, sendingMore, Optional.empty()).orElseThrow())
+        .contains("outside");
+    assertThat(
+            ParsedSetting.obstacle(parse("free_delivered", "false"), withoutTtl, Optional.empty()))
+        .isEmpty();
+  }
 }

@@ -144,7 +144,7 @@ public final class PipeBaselines {
   }
 
   /** Returns the pipe's baseline for a region, or {@link Baseline#NONE}. */
-  Baseline of(long pipeNumber, LocalRegion region) {
+  public Baseline of(long pipeNumber, LocalRegion region) {
     return unreplicated(pipeNumber, region)
         .orElseGet(() -> region.image().baselines().getOrDefault(pipeNumber, Baseline.NONE));
   }

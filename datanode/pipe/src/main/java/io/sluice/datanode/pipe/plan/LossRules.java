@@ -5,6 +5,7 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.storage.region.DroppedPipe;
 import io.sluice.storage.region.FreedRange;
 import io.sluice.storage.region.Loss;
+import io.sluice.storage.region.PassedRange;
 import io.sluice.storage.region.Removals;
 import io.sluice.storage.region.defer.Gap;
 import io.sluice.sync.sender.port.Wanted;
@@ -111,7 +112,14 @@ final class LossRules {
         && (wanted.deliveredTo() > 0 || predecessors().anyMatch(pipe -> pipe.owed(range)))
         && (wanted.deliveredTo() < Math.min(range.last(), outlook.facts.baseline().lastDataIndex())
             || removals.passed().stream()
-                .anyMatch(one -> one.affects(range, wanted.deliveredTo())));
+                .anyMatch(
+                    one -> one.affects(range, wanted.deliveredTo()) && !wasSpared(one, range)));
+  }
+
+  /** What a pipe frees as delivered excludes the points that it has not sent. */
+  private boolean wasSpared(PassedRange passed, FreedRange range) {
+    return passed.sentAt() == PassedRange.UNSENT
+        && predecessors().anyMatch(pipe -> range.pipes().contains(pipe.number()));
   }
 
   private boolean beginsAfterAnotherPipe() {

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.sync.BacklogOrder;
 import io.sluice.common.sync.PipeSelection;
+import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.time.TimeRange;
+import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.region.FreeablePoints;
 import io.sluice.storage.region.Loss;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.Writes;
@@ -16,6 +19,7 @@ import io.sluice.sync.sender.port.Wanted;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -108,5 +112,37 @@ class FreedHistoryTest {
     edge.order(
         ExpiryPlan.removal(edge.image().files(), position, 8).orElseThrow(),
         List.of(new FreedRanges.Pipe(1, PipeSelection.ALL, false, position)));
+  }
+
+  @Test
+  void aNewPipeHasLostNothingIfItsPredecessorKeptTheQuarantinedSeries() throws Exception {
+    var edge = new DirectRegion(folder.resolve("edge"), new UUID(1, 1));
+    var cloud = new DirectRegion(folder.resolve("cloud"), new UUID(2, 2));
+    try {
+      var link = new DirectPipe(edge, cloud, folder);
+      DirectPipe.Definition pipe = link.create(1, false);
+      edge.apply(
+          new LogEntry.QuarantineSeries(
+              1, 1, 0, List.of(new SeriesConflict(DEVICE, "held", "rejected"))));
+      edge.apply(Writes.row(DEVICE, "s", 7, 1));
+      edge.apply(Writes.row(DEVICE, "held", 8, 2));
+      edge.seal();
+      long position = link.send(pipe, false);
+      var points =
+          new FreeablePoints(PipeSelection.ALL, Set.of(new SeriesKey(DEVICE, "held")))
+              .within(TimeRange.before(9));
+      edge.order(
+          new LogEntry.FreePoints(edge.image().files().get(0).end(), 0, points),
+          List.of(new FreedRanges.Pipe(1, PipeSelection.ALL, false, position)));
+      link.drop(pipe);
+      link.send(link.create(2, false), false);
+
+      assertThat(edge.values()).containsOnlyKeys(8L);
+      assertThat(cloud.values()).containsOnlyKeys(7L, 8L);
+      assertThat(edge.image().removals().losses()).isEmpty();
+    } finally {
+      edge.close();
+      cloud.close();
+    }
   }
 }

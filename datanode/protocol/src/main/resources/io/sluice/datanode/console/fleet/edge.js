@@ -245,6 +245,7 @@ function details({ row, dataAgeMs }) {
     ["Address", row.Address],
     ["User", row.User],
     ["Certificate", row.Certificate],
+    ["History from", formatUtc(row.HistoryFrom)],
     ["Certificate expires", formatUtc(row.CertificateExpires)],
     ["Version", row.Version],
     ["Cluster ID", row.ClusterId],

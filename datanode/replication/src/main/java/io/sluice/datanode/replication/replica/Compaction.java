@@ -61,7 +61,7 @@ public final class Compaction {
    */
   public record Tools(
       FileTools files,
-      PipeFloors floors,
+      Supplier<PipeFloors> floors,
       Supplier<FileExpiry> expiry,
       Supplier<ClusterFeatures> features,
       CorruptFileRegister corrupt,

@@ -29,6 +29,7 @@ public final class EntryFeatures {
           Map.entry(LogEntry.StartPropertyJournal.class, Feature.REPLICATED_PROPERTIES),
           Map.entry(LogEntry.LoadProperties.class, Feature.REPLICATED_PROPERTIES),
           Map.entry(LogEntry.ExpireDevices.class, Feature.TTL_RULES),
+          Map.entry(LogEntry.FreePoints.class, Feature.FREE_DELIVERED),
           Map.entry(LogEntry.LoadRows.class, Feature.STREAMED_ROWS),
           Map.entry(LogEntry.WriteSourceHistory.class, Feature.SOURCE_HISTORIES),
           Map.entry(LogEntry.SetBaseline.class, Feature.REPLICATED_BASELINES),

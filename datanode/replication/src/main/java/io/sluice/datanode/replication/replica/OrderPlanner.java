@@ -14,6 +14,7 @@ import io.sluice.storage.region.compact.DeviceExpiryPlan;
 import io.sluice.storage.region.compact.ExpiryPlan;
 import io.sluice.storage.region.compact.FreedRanges;
 import io.sluice.storage.region.compact.PipeFloor;
+import io.sluice.storage.region.compact.PipeFloors;
 import io.sluice.storage.region.compact.UnsentDropPlan;
 import io.sluice.storage.region.core.FileLayout;
 import io.sluice.storage.region.entry.LogEntry;
@@ -66,7 +67,8 @@ final class OrderPlanner {
     RegionImage durable = store.durable();
     return CompactionPlan.possible(durable)
         || DeletionPlan.possible(store.image())
-        || tools.floors().hasExcess(id)
+        || floors().hasExcess(id)
+        || floors().isFreeing(id)
         || expiry(store).filter(expiry -> mayExpire(durable, expiry)).isPresent();
   }
 
@@ -93,7 +95,7 @@ final class OrderPlanner {
    * @param settledIndex a loaded file above it may still be asked for by another replica
    */
   List<LogEntry> next(RegionStore store, long settledIndex) throws IOException {
-    List<FreedRanges.Pipe> pipes = tools.floors().pipesOf(id);
+    List<FreedRanges.Pipe> pipes = floors().pipesOf(id);
     Optional<LogEntry.FileOrder> order = nextOrder(store, settledIndex);
     if (order.isEmpty() || !tools.features().get().supports(Feature.REMOVAL_RECORDS)) {
       return List.copyOf(order.stream().toList());
@@ -102,7 +104,7 @@ final class OrderPlanner {
     Optional<LogEntry> removals =
         RemovalSurvey.before(order.get(), store, pipes, this::isUnreadable);
     // A pipe may have been created or altered while the survey was reading.
-    return selectionsOf(pipes).equals(selectionsOf(tools.floors().pipesOf(id)))
+    return selectionsOf(pipes).equals(selectionsOf(floors().pipesOf(id)))
         ? Stream.concat(removals.stream(), order.stream()).toList()
         : List.of();
   }
@@ -116,8 +118,7 @@ final class OrderPlanner {
     surveyed = null;
     return last == null || last.lastDeletion == store.image().lastDeletion() || !store.mergeWaits()
         ? List.of()
-        : RemovalSurvey.before(last.order, store, tools.floors().pipesOf(id), this::isUnreadable)
-            .stream()
+        : RemovalSurvey.before(last.order, store, floors().pipesOf(id), this::isUnreadable).stream()
             .toList();
   }
 
@@ -133,8 +134,7 @@ final class OrderPlanner {
     Optional<DeviceExpiry> expiry = expiry(store);
     long beforeMs = expiry.map(one -> one.firstTime(planned)).orElse(Long.MIN_VALUE);
     Optional<UnsentDropPlan> drop =
-        tools
-            .floors()
+        floors()
             .takeExcess(id)
             .map(
                 excess ->
@@ -149,7 +149,7 @@ final class OrderPlanner {
     if (drop.isPresent()) {
       return Optional.of(dropOrder(drop.get(), store.durable()));
     }
-    Optional<List<PipeFloor>> floors = tools.floors().of(id);
+    Optional<List<PipeFloor>> floors = floors().of(id);
     // A receiver's TTL ends with its pipe, so it must not be combined with the floors after that.
     if (floors.isEmpty()
         || !expiry(store).map(DeviceExpiry::ttl).equals(expiry.map(DeviceExpiry::ttl))) {
@@ -161,14 +161,29 @@ final class OrderPlanner {
             : ExpiryPlan.lastUnneeded(planned, floors.get(), settledIndex);
     Optional<LogEntry.FileOrder> removal =
         ExpiryPlan.removal(planned.files(), last, beforeMs)
-            .map(order -> expiresPoints() ? order : new LogEntry.Expire(beforeMs, order.last()));
+            .<LogEntry.FileOrder>map(
+                order -> expiresPoints() ? order : new LogEntry.Expire(beforeMs, order.last()))
+            .or(() -> freeing(store, settledIndex));
     if (removal.isPresent() || lacksRoom(store)) {
       return removal;
     }
-    return CompactionPlan.next(planned, floors.get(), settledIndex, this::isUnreadable)
+    long diskBytes = store.folder().root().toFile().getTotalSpace();
+    return CompactionPlan.next(planned, floors.get(), settledIndex, diskBytes, this::isUnreadable)
         .<LogEntry.FileOrder>map(merge -> merge)
         .or(() -> expiry.flatMap(one -> rewrite(planned, lastReadable(planned, last), one)))
         .or(() -> removalOfDeleted(store.image(), planned, settledIndex));
+  }
+
+  /** A rewrite would only queue up behind a pending order for the same file. */
+  private Optional<LogEntry.FileOrder> freeing(RegionStore store, long settledIndex) {
+    return floors()
+        .nextFreeing(id)
+        .filter(order -> order.last() <= settledIndex)
+        .filter(
+            order ->
+                order instanceof LogEntry.ExpirePoints
+                    || store.image().orders().pending().stream()
+                        .noneMatch(pending -> pending.what().covers(order.last())));
   }
 
   /**
@@ -183,10 +198,7 @@ final class OrderPlanner {
     }
     deletedPoints.survey(
         planned.files().stream().filter(file -> !isUnreadable(file)).toList(), applied.hidden());
-    return tools
-        .floors()
-        .of(id)
-        .flatMap(floors -> deletedPoints.next(planned, floors, settledIndex));
+    return floors().of(id).flatMap(floors -> deletedPoints.next(planned, floors, settledIndex));
   }
 
   /** More merges would only lengthen the queue. A corrupt file delays only its own merges. */
@@ -211,6 +223,10 @@ final class OrderPlanner {
         .filter(this::isUnreadable)
         .mapToLong(file -> file.end() - 1)
         .reduce(last, Math::min);
+  }
+
+  private PipeFloors floors() {
+    return tools.floors().get();
   }
 
   private boolean expiresPoints() {

@@ -344,6 +344,7 @@ public final class RegionReplica implements LocalRegion {
   }
 
   /** Now and then: time alone makes files expire, and others need them no more. */
+  @Override
   public void lookForMerges() {
     compaction.look();
   }

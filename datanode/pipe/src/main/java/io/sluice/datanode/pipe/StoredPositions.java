@@ -1,0 +1,149 @@
+package io.sluice.datanode.pipe;
+
+import io.sluice.common.continuous.LogPosition;
+import io.sluice.common.file.ChecksummedText;
+import io.sluice.common.file.DurableFiles;
+import io.sluice.common.file.FileTrouble;
+import io.sluice.storage.region.image.RegionImage;
+import io.sluice.sync.sender.config.PipeSpec;
+import io.sluice.sync.sender.report.Shipped;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the positions of pipes across restarts, so that an edge can free delivered files while its
+ * receiver is unreachable. They never decide what a pipe sends. Thread-safe.
+ */
+final class StoredPositions {
+  private static final Logger LOG = LoggerFactory.getLogger("sync.sender");
+  private static final String VERSION = "version=1\n";
+  private static final String NO_RECEIVER = "-";
+
+  private final Path file;
+  private final Map<Key, Position> positions = new HashMap<>();
+  private Map<Key, Position> saved;
+  private boolean due;
+
+  /** What a receiver had at the last contact. IoTDB has no cluster ID. */
+  record Position(LogPosition at, Optional<UUID> receiver) {
+    static final Position NONE = new Position(new LogPosition(0, 0), Optional.empty());
+  }
+
+  private record Key(UUID pipe, UUID region) {}
+
+  StoredPositions(Path file) {
+    this.file = file;
+    try {
+      if (Files.exists(file)) {
+        ChecksummedText.open(Files.readString(file))
+            .filter(text -> text.startsWith(VERSION))
+            .orElseThrow(() -> new IOException("it is corrupt or has an unknown version"))
+            .lines()
+            .skip(1)
+            .forEach(this::parse);
+      }
+    } catch (IOException e) {
+      LOG.warn("{} is ignored: {}", file, FileTrouble.textOf(e));
+    }
+    saved = Map.copyOf(positions);
+  }
+
+  private void parse(String line) {
+    String[] fields = line.split(" ", -1);
+    positions.put(
+        new Key(UUID.fromString(fields[0]), UUID.fromString(fields[1])),
+        new Position(
+            new LogPosition(Long.parseLong(fields[2]), Long.parseLong(fields[3])),
+            Optional.of(fields[4])
+                .filter(text -> !text.equals(NO_RECEIVER))
+                .map(UUID::fromString)));
+  }
+
+  /** A position is valid only for the same pipe and the same destination. */
+  private static UUID identity(PipeSpec pipe) {
+    return UUID.nameUUIDFromBytes(
+        "%s %s %s %s %s"
+            .formatted(
+                pipe.number(),
+                pipe.createdAtMs(),
+                pipe.host(),
+                pipe.port(),
+                pipe.receiverCluster().orElse(null))
+            .getBytes(StandardCharsets.UTF_8));
+  }
+
+  /**
+   * Notes the position if the receiver has answered in this process, and returns the latest known
+   * one.
+   */
+  synchronized Position update(PipeSpec pipe, Shipped shipped, UUID region, RegionImage image) {
+    var key = new Key(identity(pipe), region);
+    long index = shipped.position();
+    if (shipped.receiver() != null || index > 0) {
+      positions.put(
+          key,
+          new Position(
+              new LogPosition(index, image.epochs().numberAt(index)),
+              Optional.ofNullable(shipped.receiver())));
+      long savedIndex = valid(saved.get(key), image).at.index();
+      // Streamed rows advance a position constantly, which is not worth a write to flash memory.
+      due |=
+          index < savedIndex
+              || image.firstFileAfter(savedIndex).filter(next -> next.end() <= index).isPresent();
+    }
+    return valid(positions.get(key), image);
+  }
+
+  /** A restored region reuses the indexes that it has lost. */
+  private static Position valid(Position position, RegionImage image) {
+    return position != null && position.at.isIn(image.epochs(), image.index())
+        ? position
+        : Position.NONE;
+  }
+
+  /**
+   * Forgets the positions of all other pipes and regions, and writes the file if that is
+   * worthwhile.
+   */
+  synchronized void save(List<PipeSpec> pipes, Predicate<UUID> regions) {
+    Set<UUID> identities =
+        pipes.stream().map(StoredPositions::identity).collect(Collectors.toSet());
+    due |=
+        positions
+            .keySet()
+            .removeIf(key -> !identities.contains(key.pipe) || !regions.test(key.region));
+    if (!due) {
+      return;
+    }
+    var text = new StringBuilder(VERSION);
+    positions.forEach(
+        (key, position) ->
+            text.append(
+                "%s %s %s %s %s\n"
+                    .formatted(
+                        key.pipe,
+                        key.region,
+                        position.at.index(),
+                        position.at.epoch(),
+                        position.receiver.map(UUID::toString).orElse(NO_RECEIVER))));
+    try {
+      DurableFiles.replace(file, ChecksummedText.seal(text.toString()));
+      saved = Map.copyOf(positions);
+      due = false;
+    } catch (IOException e) {
+      LOG.debug("Cannot write {}. The next check tries again.", file, e);
+    }
+  }
+}
