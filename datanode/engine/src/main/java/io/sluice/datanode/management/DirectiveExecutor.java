@@ -19,6 +19,7 @@ import io.sluice.datanode.catalog.CatalogIndex;
 import io.sluice.datanode.continuous.ContinuousQueryStatements;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;
+import io.sluice.datanode.pipe.PipeConverter;
 import io.sluice.datanode.pipe.fetch.HistoryUpload;
 import io.sluice.datanode.statement.StatementContext;
 import io.sluice.datanode.statement.management.ParsedSetting;
@@ -58,7 +59,7 @@ public record DirectiveExecutor(
         settings.stream().map(one -> new Attribute(one.attribute(), one.value())).toList());
     List<ParsedSetting> parsed = new ArrayList<>();
     // What the sender has chosen itself needs no opt-in.
-    boolean frees = ManagedSettings.freesDelivered(pipe);
+    boolean frees = PipeConverter.freesDelivered(pipe);
     for (ParsedSetting one :
         parser.parse(
             settings.stream().filter(setting -> !(frees && setting.freesDelivered())).toList())) {

@@ -203,8 +203,7 @@ public final class DeliveredHistory implements AutoCloseable {
 
   /** Returns whether some pipe has {@code free_delivered}, even if it was turned off again. */
   public boolean mayHaveFreed() {
-    return deliveries.table().pipes().stream()
-        .anyMatch(pipe -> !PipeDeliveries.attributeOf(pipe).isEmpty());
+    return deliveries.anyHasAttribute();
   }
 
   /** Returns the size of the delivered points that would make room for new ones. */

@@ -13,6 +13,7 @@ import io.sluice.common.sync.HeartbeatInterval;
 import io.sluice.common.sync.Linger;
 import io.sluice.common.sync.LinkAttributes;
 import io.sluice.common.sync.LinkPolicy;
+import io.sluice.common.sync.SinkAttribute;
 import io.sluice.datanode.pipe.core.KnownPipe;
 import io.sluice.datanode.pipe.core.KnownPipes;
 import io.sluice.sync.sender.config.PipeSpec;
@@ -98,5 +99,11 @@ public final class PipeConverter {
       case STOP -> KnownPipe.State.STOPPED;
       case DROP -> KnownPipe.State.DROPPED;
     };
+  }
+
+  /** Returns whether the sink of a pipe lets the sender free delivered points. */
+  public static boolean freesDelivered(PipeInfo pipe) {
+    return Boolean.parseBoolean(
+        new LinkAttributes(pipe.getSink().getLinkAttributes()).get(SinkAttribute.FREE_DELIVERED));
   }
 }

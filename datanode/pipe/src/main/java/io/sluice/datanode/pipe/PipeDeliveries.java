@@ -24,16 +24,17 @@ record PipeDeliveries(
     PipeBaselines baselines,
     StoredPositions positions,
     int nodeId) {
-  static String attributeOf(PipeInfo pipe) {
-    return new LinkAttributes(pipe.getSink().getLinkAttributes()).get(SinkAttribute.FREE_DELIVERED);
-  }
-
-  private static boolean frees(PipeInfo pipe) {
-    return Boolean.parseBoolean(attributeOf(pipe));
+  /** Returns whether some sink has {@code free_delivered}, with either value. */
+  boolean anyHasAttribute() {
+    return table.pipes().stream()
+        .anyMatch(
+            pipe ->
+                new LinkAttributes(pipe.getSink().getLinkAttributes())
+                    .names(SinkAttribute.FREE_DELIVERED));
   }
 
   boolean anyFrees() {
-    return table.pipes().stream().anyMatch(PipeDeliveries::frees);
+    return table.pipes().stream().anyMatch(PipeConverter::freesDelivered);
   }
 
   /**
@@ -57,7 +58,7 @@ record PipeDeliveries(
                       new DeliveredPoints.Pipe(
                           spec.number(),
                           spec.scope(),
-                          frees(pipe),
+                          PipeConverter.freesDelivered(pipe),
                           baselines.of(spec.number(), region),
                           position.at().index(),
                           position.receiver())));

@@ -11,6 +11,7 @@ import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.authority.Pem;
 import io.sluice.datanode.join.RequestFile.State;
 import io.sluice.datanode.join.RequestWorker.Report;
+import io.sluice.datanode.pipe.PipeConverter;
 import io.sluice.datanode.statement.pipe.ManagedSettings;
 import io.sluice.sync.sender.SyncSender;
 import io.sluice.sync.sender.core.Health;
@@ -135,7 +136,7 @@ record JoinJob(OwnCluster cluster, ManagedCertificates managed, MonotonicClock c
                   BoxName.PIPE,
                   patterns.equals("root.**") ? "its data" : patterns,
                   BoxName.prefix(request.name())));
-      if (ManagedSettings.freesDelivered(pipe)) {
+      if (PipeConverter.freesDelivered(pipe)) {
         text.append(" When the disk fills up, the edge frees its oldest delivered data.");
       }
     } else {

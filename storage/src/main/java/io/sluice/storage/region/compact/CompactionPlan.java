@@ -52,9 +52,6 @@ public final class CompactionPlan {
   /** A merge does not make larger files: they would be sent and staged as one changeset. */
   static final long RUN_BYTES_MAX = 128L << 20;
 
-  /** A file of this length or more is full: two of them do not fit into one. */
-  static final long FULL_FILE_BYTES = RUN_BYTES_MAX / 2;
-
   /**
    * On a small disk, a file has at most this fraction of it, so that it can be rewritten, or copied
    * for a pipe, when the disk is nearly full.
@@ -73,7 +70,10 @@ public final class CompactionPlan {
   private final List<SealedFile> files;
   private final boolean many;
   private final long routeBytesMax;
+
+  /** A file of this length or more is full: two of them do not fit into one. */
   private final long fullFileBytes;
+
   private final List<PipeFloor> floors;
   private final long settledIndex;
   private final Predicate<SealedFile> leftAlone;
@@ -94,7 +94,7 @@ public final class CompactionPlan {
     this.files = image.files();
     this.routeBytesMax =
         diskBytes == 0 ? RUN_BYTES_MAX : Math.min(RUN_BYTES_MAX, diskBytes / DISK_PART);
-    this.fullFileBytes = Math.min(FULL_FILE_BYTES, routeBytesMax / 2);
+    this.fullFileBytes = routeBytesMax / 2;
     this.many =
         files.stream().filter(file -> file.lengthBytes() < fullFileBytes).count() >= MANY_FILES;
     this.floors = floors;

@@ -125,7 +125,7 @@ class CompactionSimulationTest {
     Random random = new Random(7);
     for (int i = 0; i < 40; i++) {
       index++;
-      add(CompactionPlan.FULL_FILE_BYTES + random.nextInt(64 << 20), false);
+      add(CompactionPlan.RUN_BYTES_MAX / 2 + random.nextInt(64 << 20), false);
     }
     int large = 40;
     long position = index;
@@ -146,7 +146,7 @@ class CompactionSimulationTest {
       floors.add(new PipeFloor(position, position, deletionsTravel));
       order();
       merge();
-      long full = large + writtenBytes / CompactionPlan.FULL_FILE_BYTES;
+      long full = large + writtenBytes / (CompactionPlan.RUN_BYTES_MAX / 2);
       assertThat(image.files()).hasSizeLessThan((int) full + SMALL_FILES_MAX + 8 * deletionsAhead);
     }
     assertThat(amplification()).as("times a byte is rewritten").isLessThan(amplificationMax);

@@ -40,7 +40,7 @@ class DeletionPlanTest {
         end - 10,
         end,
         Path.of("f" + end),
-        CompactionPlan.FULL_FILE_BYTES,
+        CompactionPlan.RUN_BYTES_MAX / 2,
         0,
         new TimeRange(end - 10, end - 1),
         Route.HERE);

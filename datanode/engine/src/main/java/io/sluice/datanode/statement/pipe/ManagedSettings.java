@@ -130,10 +130,6 @@ public final class ManagedSettings {
     return values;
   }
 
-  public static boolean freesDelivered(PipeInfo pipe) {
-    return Boolean.parseBoolean(of(pipe.getSink()).get(SinkAttribute.FREE_DELIVERED.key()));
-  }
-
   /** Returns the series that a pipe's receiver may ask for, if it may manage the pipe. */
   public static Optional<ManagedSelection> allowed(PipeInfo pipe) {
     return ManagedSelection.of(new LinkAttributes(pipe.getSink().getLinkAttributes()));

@@ -70,15 +70,7 @@ public record DeliveredPoints(long upTo, FreeablePoints points) {
                     .anyMatch(file.route()::passes))
         .filter(file -> cameThroughAPipe(file, image))
         .forEach(file -> kept.addAll(seriesOf.apply(file)));
-    List<Pipe> widest =
-        freeing.stream()
-            .filter(
-                pipe ->
-                    freeing.stream()
-                        .noneMatch(
-                            other ->
-                                other.includes(pipe, database) && !pipe.includes(other, database)))
-            .toList();
+    List<Pipe> widest = widest(freeing, database);
     var selection =
         new PipeSelection(
             widest.stream().flatMap(pipe -> pipe.scope.selection().patterns().stream()).toList(),
@@ -145,5 +137,19 @@ public record DeliveredPoints(long upTo, FreeablePoints points) {
         .selection()
         .times()
         .intersect(new TimeRange(hasSkipped ? first : Long.MIN_VALUE, Long.MAX_VALUE));
+  }
+
+  /**
+   * Omits the pipes whose selection lies within that of another, so that they do not limit its
+   * times.
+   */
+  private static List<Pipe> widest(List<Pipe> pipes, String database) {
+    return pipes.stream()
+        .filter(
+            pipe ->
+                pipes.stream()
+                    .noneMatch(
+                        other -> other.includes(pipe, database) && !pipe.includes(other, database)))
+        .toList();
   }
 }
