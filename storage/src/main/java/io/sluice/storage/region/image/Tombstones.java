@@ -1,11 +1,8 @@
 package io.sluice.storage.region.image;
 
 import io.sluice.common.collect.PersistentMap;
-import io.sluice.common.sync.Source;
 import io.sluice.storage.point.SeriesKey;
-import io.sluice.storage.region.DeletionEffect;
 import io.sluice.storage.region.RegionView.Hidden;
-import io.sluice.storage.region.SourceProgress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -13,8 +10,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /**
@@ -29,9 +24,6 @@ public final class Tombstones {
 
   /** A device's entry and its lists, without their elements. */
   private static final int DEVICE_BYTES = 160;
-
-  /** A list of deletions with one element, and the deletion itself. */
-  private static final int HISTORY_BYTES = 128;
 
   private static final int REFERENCE_BYTES = 4;
 
@@ -51,10 +43,10 @@ public final class Tombstones {
    * @param namesBytes the heap that this device accounts for its names; 0 if it shares another's
    */
   private record Device(
-      List<String> names, List<List<Hidden>> histories, long namesBytes, long heapBytes) {
+      List<String> names, List<DeletionHistory> histories, long namesBytes, long heapBytes) {
     static final Device EMPTY = new Device(List.of(), List.of(), 0, 0);
 
-    List<Hidden> history(String measurement) {
+    DeletionHistory history(String measurement) {
       int position = Collections.binarySearch(names, measurement);
       return position < 0 ? null : histories.get(position);
     }
@@ -74,7 +66,8 @@ public final class Tombstones {
   /** Returns the deletions of a series from the oldest to the newest, or null if it has none. */
   public List<Hidden> get(SeriesKey series) {
     Device device = devices.get(series.device());
-    return device == null ? null : device.history(series.measurement());
+    DeletionHistory history = device == null ? null : device.history(series.measurement());
+    return history == null ? null : history.deletions();
   }
 
   public boolean isEmpty() {
@@ -86,7 +79,8 @@ public final class Tombstones {
     devices.forEach(
         (path, device) -> {
           for (int i = 0; i < device.names().size(); i++) {
-            visitor.accept(new SeriesKey(path, device.names().get(i)), device.histories().get(i));
+            visitor.accept(
+                new SeriesKey(path, device.names().get(i)), device.histories().get(i).deletions());
           }
         });
   }
@@ -98,7 +92,7 @@ public final class Tombstones {
         (path, device) -> {
           Map<Hidden, List<String>> series = new LinkedHashMap<>();
           for (int i = 0; i < device.names().size(); i++) {
-            for (Hidden hidden : device.histories().get(i)) {
+            for (Hidden hidden : device.histories().get(i).deletions()) {
               series.computeIfAbsent(hidden, any -> new ArrayList<>()).add(device.names().get(i));
             }
           }
@@ -128,34 +122,41 @@ public final class Tombstones {
     String path = changes.get(0).device();
     Device found = devices.get(path);
     Device before = found == null ? Device.EMPTY : found;
-    NavigableMap<String, List<Hidden>> changed = new TreeMap<>();
+    Map<String, DeletionHistory> changed = new HashMap<>();
+    long newestIndex = lastIndex;
     for (Change.PointsHidden change : changes) {
+      Map<DeletionHistory, DeletionHistory> extended = new HashMap<>();
       for (String name : change.measurements()) {
-        List<Hidden> history = changed.getOrDefault(name, before.history(name));
-        changed.put(name, extended(history == null ? List.of() : history, change.hidden(), bounds));
+        DeletionHistory history =
+            changed.containsKey(name) ? changed.get(name) : before.history(name);
+        changed.put(
+            name,
+            extended.computeIfAbsent(
+                history == null ? DeletionHistory.EMPTY : history,
+                old -> old.with(change.hidden(), bounds)));
       }
+      newestIndex = Math.max(newestIndex, change.hidden().atIndex());
     }
     Device after = merged(path, before, changed);
     return new Tombstones(
         devices.with(path, after),
         after.names(),
         heapBytes - before.heapBytes() + after.heapBytes(),
-        changes.stream()
-            .mapToLong(change -> change.hidden().atIndex())
-            .reduce(lastIndex, Math::max));
+        newestIndex);
   }
 
-  private Device merged(String path, Device before, NavigableMap<String, List<Hidden>> changed) {
+  private Device merged(String path, Device before, Map<String, DeletionHistory> changed) {
     List<String> names = new ArrayList<>(before.names());
     changed.keySet().stream()
         .filter(name -> before.history(name) == null)
         .forEach(name -> names.add(name.intern()));
     Collections.sort(names);
 
-    Map<List<Hidden>, List<Hidden>> distinct = new HashMap<>();
-    List<List<Hidden>> histories = new ArrayList<>();
+    Map<DeletionHistory, DeletionHistory> distinct = new HashMap<>();
+    List<DeletionHistory> histories = new ArrayList<>();
     for (String name : names) {
-      List<Hidden> history = changed.getOrDefault(name, before.history(name));
+      DeletionHistory history =
+          changed.containsKey(name) ? changed.get(name) : before.history(name);
       histories.add(distinct.computeIfAbsent(history, first -> first));
     }
 
@@ -173,47 +174,9 @@ public final class Tombstones {
     }
     long bytes = DEVICE_BYTES + HeapSizes.ofText(path) + namesBytes;
     bytes += (long) REFERENCE_BYTES * names.size();
-    bytes +=
-        distinct.keySet().stream()
-            .flatMap(List::stream)
-            .mapToLong(one -> (long) HISTORY_BYTES * Math.max(1, one.marks().size()))
-            .sum();
-    return new Device(kept, List.copyOf(histories), namesBytes, bytes);
-  }
-
-  private static List<Hidden> extended(List<Hidden> history, Hidden newer, List<Long> bounds) {
-    List<Hidden> more = new ArrayList<>();
-    DeletionEffect effect = newer.effect();
-    for (Hidden older : history) {
-      if (covers(newer, older) && !separated(older, newer, bounds)) {
-        effect = effect.including(older.effect());
-      } else {
-        more.add(older);
-      }
+    for (DeletionHistory history : distinct.keySet()) {
+      bytes += history.heapBytes();
     }
-    more.add(newer.with(effect));
-    return List.copyOf(more);
-  }
-
-  /**
-   * Returns whether a bound lies between two deletions. A pipe without SyncDelOp or a pending merge
-   * ignores the newer deletion, and still needs the older one.
-   */
-  private static boolean separated(Hidden older, Hidden newer, List<Long> bounds) {
-    return bounds.stream().anyMatch(index -> older.atIndex() <= index && index < newer.atIndex());
-  }
-
-  /** Returns whether the newer deletion makes the older one superfluous. */
-  private static boolean covers(Hidden newer, Hidden older) {
-    return older.atIndex() <= newer.atIndex()
-        && newer.range().contains(older.range())
-        && older.route().equals(newer.route())
-        && newer.effect().canInclude(older.effect())
-        && (newer.series() || !older.series())
-        && sourcesOf(newer).containsAll(sourcesOf(older));
-  }
-
-  private static List<Source> sourcesOf(Hidden deletion) {
-    return deletion.marks().stream().map(SourceProgress.Mark::source).toList();
+    return new Device(kept, List.copyOf(histories), namesBytes, bytes);
   }
 }
