@@ -32,6 +32,7 @@ public final class DeletionPlan {
   private final Estimate estimate;
   private final Map<SealedFile, Boolean> mostlyDeleted = new HashMap<>();
   private Tombstones known;
+  private boolean surveying;
   private Set<Hidden> deletions = Set.of();
 
   /** Reads which fraction of a file's points is deleted. */
@@ -59,6 +60,7 @@ public final class DeletionPlan {
   public void survey(List<SealedFile> files, Tombstones tombstones) {
     mostlyDeleted.keySet().retainAll(new HashSet<>(files));
     learn(tombstones);
+    surveying = false;
     int reads = 0;
     for (SealedFile file : files) {
       if (!isLarge(file) || mostlyDeleted.containsKey(file)) {
@@ -70,9 +72,15 @@ public final class DeletionPlan {
         double share = estimate.deletedShare(file, series -> hidden(file, series));
         mostlyDeleted.put(file, share >= DELETED_SHARE_MIN);
       } else {
+        surveying = true;
         return;
       }
     }
+  }
+
+  /** Returns whether the last survey has left files for the next. */
+  public boolean isSurveying() {
+    return surveying;
   }
 
   @SuppressWarnings("ReferenceEquality") // Tombstones are immutable, and comparing them is costly.

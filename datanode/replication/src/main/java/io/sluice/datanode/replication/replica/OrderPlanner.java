@@ -49,6 +49,7 @@ final class OrderPlanner {
   private final DeviceExpiryPlan expiredDevices = new DeviceExpiryPlan(OrderPlanner::devicesOf);
 
   private final DeletionPlan deletedPoints = new DeletionPlan(OrderPlanner::deletedShare);
+  private final PlanningPause pause = new PlanningPause();
 
   /** The order that was planned last; null once it has been amended. */
   private Surveyed surveyed;
@@ -64,12 +65,26 @@ final class OrderPlanner {
    * Returns whether {@link #next} may have an order. It reads no file, so idle regions cost little.
    */
   boolean mayHaveOrder(RegionStore store) {
+    if (floors().hasExcess(id) || floors().isFreeing(id)) {
+      return true;
+    }
+    if (pause.lasts(() -> inputs(store), tools.clock().nowMs())) {
+      return false;
+    }
     RegionImage durable = store.durable();
     return CompactionPlan.possible(durable)
         || DeletionPlan.possible(store.image())
-        || floors().hasExcess(id)
-        || floors().isFreeing(id)
         || expiry(store).filter(expiry -> mayExpire(durable, expiry)).isPresent();
+  }
+
+  private PlanningPause.Inputs inputs(RegionStore store) {
+    RegionImage durable = store.durable();
+    return new PlanningPause.Inputs(
+        durable.index(),
+        store.image().lastDeletion(),
+        floors().of(id),
+        expiry(store).map(DeviceExpiry::ttl),
+        durable.files());
   }
 
   private boolean mayExpire(RegionImage durable, DeviceExpiry expiry) {
@@ -96,7 +111,11 @@ final class OrderPlanner {
    */
   List<LogEntry> next(RegionStore store, long settledIndex) throws IOException {
     List<FreedRanges.Pipe> pipes = floors().pipesOf(id);
+    PlanningPause.Inputs inputs = inputs(store);
     Optional<LogEntry.FileOrder> order = nextOrder(store, settledIndex);
+    if (order.isEmpty() && !deletedPoints.isSurveying()) {
+      pause.begin(inputs, tools.clock().nowMs());
+    }
     if (order.isEmpty() || !tools.features().get().supports(Feature.REMOVAL_RECORDS)) {
       return List.copyOf(order.stream().toList());
     }
