@@ -1401,6 +1401,8 @@ struct ScanReq {
   7: required i64 limit
   /** Data type of each column, as the TsFile library numbers them. */
   8: required list<i32> types
+  /** The number by which cancelRead stops the work for this request. Since 0.6.0. */
+  9: optional i64 readId
 }
 struct ScanResp {
   1: required Status status
@@ -1426,6 +1428,10 @@ struct SummaryReq {
   4: required list<i32> statistics
   /** The number of series in all requests of the query. It decides whether pages are cached. */
   5: optional i32 querySeries
+  /** The components of a StepRule, all or none. Since 0.6.0. */
+  6: optional double holdMax
+  7: optional double wrapsAt
+  8: optional double tolerance
 }
 
 struct StageChunkReq {
@@ -1821,6 +1827,8 @@ service DataNodeService {
   ScanResp openScan(1: ScanReq req)
   ScanResp nextBlock(1: i64 scanId)
   Status closeScan(1: i64 scanId)
+  /** Stops the calls with this readId or scanId. Since 0.6.0. */
+  Status cancelRead(1: i64 id)
   CountResp count(1: ScanReq req)
   /** The first rows, in one block. */
   ScanResp summarize(1: SummaryReq req)

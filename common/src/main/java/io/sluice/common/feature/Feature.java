@@ -55,7 +55,9 @@ public enum Feature {
   SCHEDULED_BACKUPS(5, "scheduled backups"),
   RESULT_STATES(5, "RECOMPUTE CONTINUOUS QUERY"),
   REMOVAL_RECORDS(6, "the record of freed and lost points, and REPAIR REGIONS"),
-  FREE_DELIVERED(6, "the sink attribute free_delivered");
+  FREE_DELIVERED(6, "the sink attribute free_delivered"),
+  STEP_STATISTICS(6, "statistics of booleans, integrals and counters"),
+  RANGED_COMPARISONS(6, "a time range in VERIFY SENDERS and REPAIR SENDERS");
 
   private final int level;
   private final String description;

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -40,9 +41,11 @@ record ManagedSender(
   /** Fewer than the outcomes that a sender keeps, and few enough for one frame. */
   private static final int REQUESTS_SENT_MAX = 5;
 
+  private static final Pattern VERSIONS_WITHOUT_RANGES = Pattern.compile("0\\.[1-5]\\..*");
+
   /** Returns the directives that the sender is to be told. */
   List<Directive> toSend() {
-    List<Directive> open = open().filter(directive -> lacking(directive).isEmpty()).toList();
+    List<Directive> open = open().filter(directive -> obstacle(directive).isEmpty()).toList();
     return Stream.concat(
             open.stream().filter(Directive.Setting.class::isInstance),
             open.stream().filter(Directive.Request.class::isInstance).limit(REQUESTS_SENT_MAX))
@@ -70,11 +73,18 @@ record ManagedSender(
         && history.lacks(directive).isPresent();
   }
 
-  /** Returns a kind that keeps the sender from carrying out the statement of an open directive. */
-  private Optional<ManagedKind> lacking(Directive directive) {
+  /** Returns what keeps the sender from carrying out the statement of an open directive. */
+  private Optional<String> obstacle(Directive directive) {
+    if (directive instanceof Directive.Request request
+        && request.isRangedComparison()
+        && VERSIONS_WITHOUT_RANGES.matcher(sender.peer().version()).matches()) {
+      return Optional.of(
+          "The sender is older than Sluice 0.6.0 and would ignore the time range. Upgrade it, or run STOP SENDER REQUEST and omit WHERE.");
+    }
     return directives.stream()
         .filter(other -> other.id() == directive.id() && !isMoot(other))
         .flatMap(other -> history.lacks(other).stream())
+        .map(ManagedKind::notAllowed)
         .findFirst();
   }
 
@@ -141,8 +151,8 @@ record ManagedSender(
     if (isMoot(directive)) {
       return Optional.empty();
     }
-    if (history.outcomes().isOpen(directive) && lacking(directive).isPresent()) {
-      return lacking(directive).map(ManagedKind::notAllowed);
+    if (history.outcomes().isOpen(directive) && obstacle(directive).isPresent()) {
+      return obstacle(directive);
     }
     return history
         .outcomes()

@@ -19,6 +19,7 @@ import io.sluice.common.sync.manage.ManagementBytes;
 import io.sluice.common.sync.manage.Outcome;
 import io.sluice.common.sync.manage.Outcomes;
 import io.sluice.common.sync.manage.SenderStatus;
+import io.sluice.common.time.TimeRange;
 import io.sluice.common.value.Fields;
 import io.sluice.confignode.core.command.Command;
 import io.sluice.confignode.core.command.ManagementCommand;
@@ -39,6 +40,7 @@ class SenderDirectivesTest {
   private static final long DAY_MS = 86_400_000;
 
   private long nowMs = 1_000 * DAY_MS;
+  private String version = "0.5.0";
   private ClusterImage image = ClusterImage.EMPTY;
   private final SenderTable table = new SenderTable(List.of(), 100, 0);
   private final SenderHistories histories = new SenderHistories(Map.of());
@@ -86,7 +88,7 @@ class SenderDirectivesTest {
         new SenderContact(
                 name,
                 new SenderPipe(clusterOf(name).toString(), name, "p", 1, 1, "", 30),
-                new SenderPeer("", name, "", ""),
+                new SenderPeer("", name, "", version),
                 PipeStatus.RUNNING,
                 true)
             .setHeardAtMs(0)
@@ -235,5 +237,22 @@ class SenderDirectivesTest {
     long id = nowMs;
     direct("site1", new Directive.Setting(0, "ann", "ttl", ""));
     assertThat(heartbeat("site1")).containsExactly(linger.withId(id));
+  }
+
+  @Test
+  void aRepairOfATimeRangeWaitsUntilTheSenderCanLimitIt() throws StatusException {
+    heartbeat("site1");
+    Directive ranged =
+        direct(
+            "site1",
+            new Directive.Request(
+                0,
+                "ann",
+                Directive.Kind.REPAIR,
+                new PipeSelection(PipeSelection.ALL.patterns(), TimeRange.after(7))));
+    Directive whole = repair("site1");
+    assertThat(heartbeat("site1")).containsExactly(whole);
+    version = "0.6.0";
+    assertThat(heartbeat("site1")).containsExactly(ranged, whole);
   }
 }

@@ -1,5 +1,6 @@
 package io.sluice.datanode;
 
+import io.micrometer.core.instrument.Gauge;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.thread.RateLimiter;
@@ -23,11 +24,13 @@ import io.sluice.storage.read.ReadOptions;
 import io.sluice.storage.read.RegionReader;
 import io.sluice.storage.repair.CorruptFileReplacement;
 import io.sluice.storage.repair.Repairs;
+import io.sluice.storage.rollup.Rollups;
 import io.sluice.storage.tsfile.cut.ChunkCutter;
 import io.sluice.storage.tsfile.merge.TsFileMerger;
 import io.sluice.storage.tsfile.read.SealedFileReader;
 import io.sluice.storage.tsfile.write.SealOptions;
 import io.sluice.storage.tsfile.write.TsFileSealer;
+import io.sluice.storage.upkeep.RollupUpkeep;
 import java.io.IOException;
 import java.util.UUID;
 
@@ -92,13 +95,15 @@ final class RegionServices {
     resources.add(
         new RestoreCleanup(node.settings.folder(Parameters.DN_SYSTEM_DIR), host, catalog::index));
 
-    RegionReader reader = new MergingRegionReader(files, ReadOptions.DEFAULT);
+    var rollups = new Rollups(node.settings.precision());
+    RegionReader reader = new MergingRegionReader(files, rollups, ReadOptions.DEFAULT);
     CorruptFileReplacement replacement =
         new CorruptFileReplacement(
             new ChunkCutter(SealOptions.DEFAULT), tools.merger(), node.settings.precision());
     disk = node.options.diskSpace(node.clock);
     disk.keepRoomFor(new UnsealedRows(host));
     host.handOverWhile(disk::full);
+    maintain(rollups, node, resources);
     new DiskMeters(disk, node.settings.folders(Parameters.DN_DATA_DIR))
         .bindTo(node.metrics.registry());
     local =
@@ -129,6 +134,20 @@ final class RegionServices {
     SpaceQuotas quotas = resources.add(new SpaceQuotas(all));
     host.limitSpaceTo(quotas);
     quotas.start();
+  }
+
+  private void maintain(Rollups rollups, NodeEnvironment node, Resources resources) {
+    RollupUpkeep upkeep =
+        resources.add(
+            new RollupUpkeep(
+                rollups,
+                host::all,
+                () -> !disk.isShort() && host.fullDisks().isEmpty(),
+                node.clock));
+    Gauge.builder("sluice.rollup.bytes", rollups::lengthBytes).register(node.metrics.registry());
+    Gauge.builder("sluice.rollup.waiting.bytes", upkeep::waitingBytes)
+        .register(node.metrics.registry());
+    upkeep.start();
   }
 
   /**

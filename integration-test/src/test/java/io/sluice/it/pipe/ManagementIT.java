@@ -183,6 +183,11 @@ class ManagementIT {
     assertThat(request("VERIFY SENDERS '*'"))
         .matches("DONE equal.*\nDIFFERENT 1 missing, 0 changed and 0 extra rows.*");
     assertThat(senders("Failures").get(1)).startsWith("VERIFY: 1 missing");
+    assertThat(request("REPAIR SENDERS site2 WHERE time > 2")).startsWith("DONE equal");
+    assertThat(request("VERIFY SENDERS site2 WHERE time >= 2 AND time < 3"))
+        .startsWith("DIFFERENT 1 missing")
+        .contains(": 1 rows of");
+    assertThat(senders("Failures").get(1)).startsWith("VERIFY from 1970-01-01T00:00:00.002Z to");
     assertThat(request("REPAIR SENDERS site2")).startsWith("DONE 1 rows sent again; now equal");
     assertThat(senders("Failures")).containsExactly("null", "null");
     assertThat(senders("Settings")).allMatch(all -> all.contains("2GB/day"));

@@ -154,7 +154,7 @@ problems
 management
   : EXPLAIN? ALTER SENDERS senders (PIPE pipe=identifier)? SET attribute (COMMA attribute)* # setSenders
   | ALTER SENDERS senders (PIPE pipe=identifier)? RESET attributeKey (COMMA attributeKey)* # resetSenders
-  | (VERIFY | REPAIR) SENDERS senders                                                     # compareSenders
+  | (VERIFY | REPAIR) SENDERS senders (WHERE condition)?                                  # compareSenders
   | FETCH SENDERS senders FROM LPAREN select RPAREN                                       # fetchSenders
   | STOP SENDER REQUEST INT                                                               # stopSenderRequest
   | INSPECT SENDERS senders subject=identifier path?                                      # inspectSenders

@@ -25,7 +25,13 @@ record ManagementBuilder(TimeContext moment) {
           pipe(reset.pipe),
           reset.attributeKey().stream().map(key -> text(key.identifier(), key.STRING())).toList());
     } else if (context instanceof SqlGrammar.CompareSendersContext compare) {
-      return new ManagementStatement.Compare(senders(compare.senders()), compare.REPAIR() != null);
+      return new ManagementStatement.Compare(
+          senders(compare.senders()),
+          compare.REPAIR() != null,
+          new SelectionBuilder(moment)
+              .timesOf(
+                  compare.condition(),
+                  compare.REPAIR() == null ? "VERIFY SENDERS" : "REPAIR SENDERS"));
     } else if (context instanceof SqlGrammar.FetchSendersContext fetch) {
       return fetch(fetch);
     } else if (context instanceof SqlGrammar.StopSenderRequestContext stop) {

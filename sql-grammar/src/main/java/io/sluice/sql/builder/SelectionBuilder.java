@@ -123,4 +123,19 @@ final class SelectionBuilder {
     }
     return where.times();
   }
+
+  /** Returns the time range of a comparison, whose condition may be null. */
+  TimeRange timesOf(SqlGrammar.ConditionContext condition, String statement) {
+    if (condition == null) {
+      return TimeRange.ALL;
+    }
+    Where where = Where.of(expressions.of(condition));
+    if (where.rows() != null || where.times().empty()) {
+      throw ParseRefusal.semantic(
+          "The condition of "
+              + statement
+              + " must be one time range that is not empty, such as time >= 2026-01-01 AND time < 2026-02-01");
+    }
+    return where.times();
+  }
 }

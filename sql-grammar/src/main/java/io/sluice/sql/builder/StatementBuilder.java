@@ -250,7 +250,8 @@ public final class StatementBuilder extends ClusterBuilder {
   @Override
   public Statement visitRecomputeContinuousQuery(
       SqlGrammar.RecomputeContinuousQueryContext context) {
-    TimeRange times = times(context.condition(), "RECOMPUTE CONTINUOUS QUERY");
+    TimeRange times =
+        new SelectionBuilder(moment).timesOf(context.condition(), "RECOMPUTE CONTINUOUS QUERY");
     if (context.condition() == null || times.empty()) {
       throw ParseRefusal.semantic(
           "RECOMPUTE CONTINUOUS QUERY requires a time range that is not empty, such as WHERE time >= now() - 30d.");
@@ -332,7 +333,7 @@ public final class StatementBuilder extends ClusterBuilder {
   public Statement visitVerifyPipe(SqlGrammar.VerifyPipeContext context) {
     return new TaskStatement.VerifyPipe(
         Words.name(context.identifier()),
-        times(context.condition(), "VERIFY PIPE"),
+        new SelectionBuilder(moment).timesOf(context.condition(), "VERIFY PIPE"),
         context.DETACHED() != null);
   }
 
@@ -341,7 +342,7 @@ public final class StatementBuilder extends ClusterBuilder {
     return new TaskStatement.RepairPipe(
         Words.name(context.identifier()),
         context.force != null,
-        times(context.condition(), "REPAIR PIPE"),
+        new SelectionBuilder(moment).timesOf(context.condition(), "REPAIR PIPE"),
         context.DETACHED() != null);
   }
 
@@ -349,22 +350,8 @@ public final class StatementBuilder extends ClusterBuilder {
   public Statement visitFetchPipe(SqlGrammar.FetchPipeContext context) {
     return new TaskStatement.FetchPipe(
         Words.name(context.identifier()),
-        times(context.condition(), "FETCH PIPE"),
+        new SelectionBuilder(moment).timesOf(context.condition(), "FETCH PIPE"),
         context.DETACHED() != null);
-  }
-
-  private TimeRange times(SqlGrammar.ConditionContext condition, String statement) {
-    if (condition == null) {
-      return TimeRange.ALL;
-    }
-    Where where = Where.of(new ExpressionBuilder(moment).of(condition));
-    if (where.rows() != null || where.times().empty()) {
-      throw ParseRefusal.semantic(
-          "The condition of "
-              + statement
-              + " must be one time range that is not empty, such as time >= 2026-01-01 AND time < 2026-02-01");
-    }
-    return where.times();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.sluice.sql.statement;
 
+import io.sluice.common.time.TimeRange;
 import io.sluice.sql.expression.Attribute;
 import java.util.List;
 
@@ -16,8 +17,8 @@ public sealed interface ManagementStatement extends Statement {
   record Reset(String senders, String pipe, List<String> attributes)
       implements ManagementStatement {}
 
-  /** VERIFY SENDERS senders, or REPAIR SENDERS senders. */
-  record Compare(String senders, boolean repair) implements ManagementStatement {}
+  /** VERIFY or REPAIR SENDERS senders [WHERE time range]. */
+  record Compare(String senders, boolean repair, TimeRange times) implements ManagementStatement {}
 
   /** FETCH SENDERS senders FROM (SELECT ...). */
   record Fetch(String senders, PipeStatement.Selection selection) implements ManagementStatement {}

@@ -1,11 +1,15 @@
 package io.sluice.storage.read;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.read.series.FileKnowledge;
+import io.sluice.storage.read.series.KeyedPoints;
 import io.sluice.storage.read.series.ScanOrder;
 import io.sluice.storage.read.series.ScanSources;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.rollup.Rollups;
 import io.sluice.storage.tsfile.read.ChunkSpan;
 import io.sluice.storage.tsfile.read.FileKey;
 import io.sluice.storage.tsfile.read.SealedFileReader;
@@ -22,12 +26,19 @@ import org.apache.tsfile.read.common.block.TsBlock;
  */
 public final class MergingRegionReader implements RegionReader {
   private final SealedFileReader files;
+  private final FileKnowledge knowledge;
   private final ReadOptions options;
 
   /**
    * @param files stays the caller's to close
    */
   public MergingRegionReader(SealedFileReader files, ReadOptions options) {
+    this(files, new Rollups(TimePrecision.MILLISECOND), options);
+  }
+
+  /** Creates the reader of a node, which sees its rollups change. */
+  public MergingRegionReader(SealedFileReader files, Rollups rollups, ReadOptions options) {
+    this.knowledge = new FileKnowledge(rollups);
     this.files = files;
     this.options = options;
   }
@@ -35,26 +46,44 @@ public final class MergingRegionReader implements RegionReader {
   @Override
   public RowBlocks scan(RegionView view, ScanRequest request) throws StatusException {
     try {
-      ScanSources sources = new ScanSources(view, files, request.times());
-      NextRows rows =
-          request.columns().size() > options.openColumnsMax()
-              ? new WideRows(sources, request, options)
-              : open(sources, request);
-      return new ScannedRows(view, rows, request.limitRows());
+      return new ScannedRows(view, open(view, request), request.limitRows());
     } catch (RuntimeException | Error e) {
       view.close();
       throw e;
     }
   }
 
-  /** A reader that holds a decoded page for each column, so that nothing is read twice. */
-  private NextRows open(ScanSources sources, ScanRequest request) {
+  private NextRows open(RegionView view, ScanRequest request) {
     ScanOrder order = ScanOrder.of(request.descending());
+    var sources = new ScanSources(view, files, knowledge, request.times(), order);
+    if (request.columns().size() == 1 && request.limitRows() == 1) {
+      return rowsMax -> firstRow(sources, request, order);
+    }
+    return request.columns().size() > options.openColumnsMax()
+        ? new WideRows(sources, request, options)
+        : openColumns(sources, request, order);
+  }
+
+  private static TsBlock firstRow(ScanSources sources, ScanRequest request, ScanOrder order)
+      throws StatusException {
+    KeyedPoints point =
+        sources.firstPoints().find(request.columns().get(0), request.types().get(0));
+    if (point == null) {
+      return null;
+    }
+    var row = new BlockColumns(order, request.types(), 1);
+    row.addRows(new long[] {point.firstKey()}, 1);
+    row.set(0, 0, point.values(), point.from(), 1);
+    return row.build();
+  }
+
+  /** A reader that holds a decoded page for each column, so that nothing is read twice. */
+  private NextRows openColumns(ScanSources sources, ScanRequest request, ScanOrder order) {
     List<ScanColumn> columns = new ArrayList<>();
     for (int i = 0; i < request.columns().size(); i++) {
       SeriesKey key = request.columns().get(i);
       TSDataType type = request.types().get(i);
-      columns.add(new ScanColumn(sources.merged(key, type, request.times(), order), i));
+      columns.add(new ScanColumn(sources.merged(key, type, Integer.MAX_VALUE), i));
     }
     return new RowMerge(order, request.types(), columns, options, () -> {})::next;
   }
@@ -67,7 +96,10 @@ public final class MergingRegionReader implements RegionReader {
 
   @Override
   public TsBlock summarize(RegionView view, SummaryScan request) throws StatusException {
-    return new SummaryRows(request, new ScanSources(view, files, request.scan().times())).read();
+    ScanOrder order = ScanOrder.of(request.firstIn() == ScanOrder.DESCENDING);
+    return new SummaryRows(
+            request, new ScanSources(view, files, knowledge, request.scan().times(), order))
+        .read();
   }
 
   @Override

@@ -1,13 +1,16 @@
 package io.sluice.storage.read;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.read.series.FirstPoints;
 import io.sluice.storage.read.series.KeyedPoints;
 import io.sluice.storage.read.series.PaneColumns;
+import io.sluice.storage.read.series.Panes;
 import io.sluice.storage.read.series.ScanOrder;
 import io.sluice.storage.read.series.ScanSources;
 import io.sluice.storage.read.series.Statistic;
 import io.sluice.storage.read.series.SummarizedSeries;
+import java.util.function.Predicate;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
 
@@ -16,6 +19,9 @@ import org.apache.tsfile.read.common.block.TsBlock;
  * that only the results are in memory.
  */
 final class SummaryRows {
+  /** With so many series, the indexes of the files are cheaper than the buckets of each series. */
+  private static final int MANY_SERIES = 32;
+
   private final SummaryScan request;
   private final ScanSources sources;
   private final int rowsMax;
@@ -38,7 +44,7 @@ final class SummaryRows {
 
   private TsBlock readFirstPoints(ScanOrder order) throws StatusException {
     ScanRequest scan = request.scan();
-    var points = new FirstPoints(sources, scan.times(), order);
+    FirstPoints points = sources.firstPoints();
     var row = new BlockColumns(ScanOrder.ASCENDING, request.types(), 1);
     row.addRows(new long[] {Long.MIN_VALUE}, 1);
     boolean found = false;
@@ -91,9 +97,26 @@ final class SummaryRows {
     ScanRequest scan = request.scan();
     TSDataType type = scan.types().get(place);
     long lastStart = panes.count() == rowsMax ? panes.last() : Long.MAX_VALUE;
-    return new SummarizedSeries(type, request.panes(), request.statistics(), rowsMax, lastStart)
+    return new SummarizedSeries(
+            type, request.panes(), request.statistics(), request.steps(), rowsMax, lastStart)
         .read(
-            sources.indexed(scan.columns().get(place), type, scan.times(), request.querySeries()));
+            sources.summarized(
+                scan.columns().get(place), type, request.querySeries(), needsRollup(type)));
+  }
+
+  /** Returns whether the rollup of a file is likely to save work, given the times of the file. */
+  private Predicate<TimeRange> needsRollup(TSDataType type) {
+    Panes windows = request.panes();
+    TimeRange times = request.scan().times();
+    if ((windows.stepMs() != 0 && windows.stepMs() < sources.bucketTicks())
+        || Long.compareUnsigned(times.last() - times.first(), 2 * sources.bucketTicks()) < 0) {
+      return file -> false;
+    }
+    boolean prefersIndex =
+        (!sources.hasManyFiles() || request.scan().columns().size() >= MANY_SERIES)
+            && request.statistics().stream()
+                .allMatch(one -> one.isIndexed(type) || !one.known(type));
+    return file -> !prefersIndex || file.last() > windows.lastMs(file.first());
   }
 
   private void put(int place, PaneColumns own, BlockColumns rows) {

@@ -3,6 +3,7 @@ package io.sluice.storage.read;
 import io.sluice.storage.read.series.Panes;
 import io.sluice.storage.read.series.ScanOrder;
 import io.sluice.storage.read.series.Statistic;
+import io.sluice.storage.read.series.StepRule;
 import java.util.EnumSet;
 import java.util.List;
 import org.apache.tsfile.enums.TSDataType;
@@ -16,14 +17,14 @@ import org.apache.tsfile.enums.TSDataType;
  * @param querySeries the number of series in all requests of the query
  */
 public record SummaryScan(
-    ScanRequest scan, Panes panes, List<Statistic> statistics, int querySeries) {
+    ScanRequest scan, Panes panes, List<Statistic> statistics, StepRule steps, int querySeries) {
   /** Creates the only request of a query. */
   public SummaryScan(ScanRequest scan, Panes panes, List<Statistic> statistics) {
-    this(scan, panes, statistics, scan.columns().size());
+    this(scan, panes, statistics, StepRule.PLAIN, scan.columns().size());
   }
 
   public SummaryScan with(ScanRequest other) {
-    return new SummaryScan(other, panes, statistics, querySeries);
+    return new SummaryScan(other, panes, statistics, steps, querySeries);
   }
 
   /** Types of the columns. */

@@ -33,12 +33,20 @@ final class WideRows implements MergingRegionReader.NextRows {
   /** A block has at least this many rows, since each block reads every series. */
   private static final int ROWS_MIN = 8;
 
+  private static final int FILES_PER_BLOCK_MIN = 4;
+
   private final ScanSources sources;
   private final ScanRequest request;
   private final ReadOptions options;
   private final ScanOrder order;
   private final KeyUnion union = new KeyUnion();
   private TimeRange left;
+
+  /**
+   * A block ends where the scan has passed this many files. A series with few points would
+   * otherwise be searched in all later files for each block.
+   */
+  private long filesPerBlock = FILES_PER_BLOCK_MIN;
 
   /** Bytes of the texts gathered for one block. */
   private long textBytes;
@@ -53,26 +61,37 @@ final class WideRows implements MergingRegionReader.NextRows {
 
   @Override
   public TsBlock next(long rowsMax) throws StatusException {
-    if (left.empty()) {
-      return null;
-    }
-    KeyedPoints[] columns = null;
-    for (int rows = (int) Math.min(rowsMax, usualRows()); columns == null; rows = (rows + 3) / 4) {
-      columns = gather(rows);
-      if (columns == null && rows == 1) {
-        throw new StatusException(
-            StatusCode.EXECUTE_ERROR,
-            "the texts of one row are larger than the %d bytes a query may hold: select fewer series"
-                .formatted(options.wideBytesMax()));
+    while (!left.empty()) {
+      sources.narrow(left);
+      long horizon = sources.keyAfterFiles(filesPerBlock);
+      int rows = (int) Math.min(rowsMax, usualRows());
+      KeyedPoints[] columns = gather(rows, horizon);
+      while (columns == null) {
+        rows = fewerThan(rows);
+        columns = gather(rows, horizon);
+      }
+      boolean full = union.count() == rows;
+      left = behind(full ? union.last() : horizon);
+      if (!full) {
+        filesPerBlock *= 2;
+      } else if (union.last() < sources.keyAfterFiles(filesPerBlock / 4)) {
+        filesPerBlock = Math.max(FILES_PER_BLOCK_MIN, filesPerBlock / 2);
+      }
+      if (union.count() > 0) {
+        return block(columns);
       }
     }
-    if (union.count() == 0) {
-      left = new TimeRange(Long.MAX_VALUE, Long.MIN_VALUE);
-      return null;
+    return null;
+  }
+
+  private int fewerThan(int rows) throws StatusException {
+    if (rows == 1) {
+      throw new StatusException(
+          StatusCode.EXECUTE_ERROR,
+          "the texts of one row are larger than the %d bytes a query may hold: select fewer series"
+              .formatted(options.wideBytesMax()));
     }
-    TsBlock block = block(columns);
-    left = behind(union.last());
-    return block;
+    return (rows + 3) / 4;
   }
 
   private int usualRows() {
@@ -86,13 +105,13 @@ final class WideRows implements MergingRegionReader.NextRows {
    * The first points of each series, null for one that has none among the next {@code rows} rows,
    * whose keys are in {@link #union} then. Null when that is more text than may be held.
    */
-  private KeyedPoints[] gather(int rows) throws StatusException {
+  private KeyedPoints[] gather(int rows, long horizon) throws StatusException {
     KeyedPoints[] columns = new KeyedPoints[request.columns().size()];
     union.clear();
     textBytes = 0;
     KeyedPoints before = null;
     for (int i = 0; i < columns.length; i++) {
-      long lastKey = union.count() == rows ? union.last() : Long.MAX_VALUE;
+      long lastKey = union.count() == rows ? union.last() : horizon;
       KeyedPoints points = first(i, rows, lastKey, before);
       if (textBytes > options.wideBytesMax()) {
         return null;
@@ -111,7 +130,7 @@ final class WideRows implements MergingRegionReader.NextRows {
       throws StatusException {
     SeriesKey key = request.columns().get(column);
     TSDataType type = request.types().get(column);
-    MergedSeries series = sources.merged(key, type, left, order, most);
+    MergedSeries series = sources.merged(key, type, most);
     KeyedPoints all = null;
     while (all == null || all.count() < most) {
       KeyedPoints next = series.next(lastKey);

@@ -10,6 +10,7 @@ import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.TagFilter;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,6 +40,14 @@ public interface RegionView extends AutoCloseable {
 
   /** Sealed files that hold points, by ascending end. */
   List<SealedFile> files();
+
+  /**
+   * Returns the directory of the region if the view has all its files. Only such a view uses
+   * rollups.
+   */
+  default Optional<Path> directory() {
+    return Optional.empty();
+  }
 
   /** Deletions of this series, oldest first. */
   List<Hidden> hidden(SeriesKey key);

@@ -8,6 +8,7 @@ import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.TagFilter;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,6 +21,11 @@ final class FakeRegionView implements RegionView {
   final List<SealedFile> files = new ArrayList<>();
   final Map<SeriesKey, List<Hidden>> hidden = new HashMap<>();
   int closed;
+
+  /** Null for a view that uses neither rollups nor cached searches. */
+  Path directory;
+
+  private List<SealedFile> shown = List.of();
 
   record FakeMemory(long end, Map<SeriesKey, PointBatch> batches) implements Memory {
     @Override
@@ -66,7 +72,14 @@ final class FakeRegionView implements RegionView {
 
   @Override
   public List<SealedFile> files() {
-    return files;
+    // Like a region, it returns the same list until the files change.
+    shown = shown.equals(files) ? shown : List.copyOf(files);
+    return shown;
+  }
+
+  @Override
+  public Optional<Path> directory() {
+    return Optional.ofNullable(directory);
   }
 
   @Override
@@ -76,7 +89,7 @@ final class FakeRegionView implements RegionView {
 
   @Override
   public List<Hidden> hidden(SeriesKey key) {
-    return hidden.getOrDefault(key, List.of());
+    return List.copyOf(hidden.getOrDefault(key, List.of()));
   }
 
   @Override

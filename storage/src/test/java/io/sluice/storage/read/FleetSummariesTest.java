@@ -11,6 +11,7 @@ import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.read.series.Panes;
 import io.sluice.storage.read.series.Statistic;
+import io.sluice.storage.read.series.StepRule;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.tsfile.read.ReadCacheOptions;
 import io.sluice.storage.tsfile.read.SealedFileReader;
@@ -80,7 +81,8 @@ class FleetSummariesTest {
             false,
             0);
     return new MergingRegionReader(files, ReadOptions.DEFAULT)
-        .summarize(view, new SummaryScan(scan, panes, List.of(statistic), querySeries));
+        .summarize(
+            view, new SummaryScan(scan, panes, List.of(statistic), StepRule.PLAIN, querySeries));
   }
 
   @ParameterizedTest

@@ -7,14 +7,12 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.read.series.Panes;
 import io.sluice.storage.read.series.Statistic;
+import io.sluice.storage.read.series.StepRule;
 import io.sluice.storage.tsfile.read.ReadCacheOptions;
 import io.sluice.storage.tsfile.read.SealedFileReader;
 import io.sluice.storage.tsfile.write.SealOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Random;
@@ -77,7 +75,8 @@ class SummaryTest {
     Panes panes =
         random.nextInt(3) == 0 ? Panes.ONE : new Panes(random.nextInt(50), 1 + random.nextInt(90));
     // The pages of a query with very many series overwrite each other instead of being cached.
-    return new SummaryScan(scan, panes, statistics, random.nextBoolean() ? 1 : Integer.MAX_VALUE);
+    return new SummaryScan(
+        scan, panes, statistics, StepRule.PLAIN, random.nextBoolean() ? 1 : Integer.MAX_VALUE);
   }
 
   /** Of as many requests as it takes. */
@@ -129,7 +128,10 @@ class SummaryTest {
             NavigableMap<Long, Object> points = panes.get(i).get(pane);
             for (Statistic statistic : request.statistics()) {
               boolean known = statistic.known(request.scan().types().get(i));
-              row.add(points == null || !known ? null : comparable(of(statistic, points)));
+              row.add(
+                  points == null || !known
+                      ? null
+                      : comparable(StatisticsModel.of(statistic, points, StepRule.PLAIN)));
             }
           }
         });
@@ -142,29 +144,5 @@ class SummaryTest {
       return number + 0.0;
     }
     return value instanceof Float number ? number + 0f : value;
-  }
-
-  private static Object of(Statistic statistic, NavigableMap<Long, Object> points) {
-    return switch (statistic) {
-      case COUNT -> (long) points.size();
-      case FIRST_MS -> points.firstKey();
-      case LAST_MS -> points.lastKey();
-      case SUM -> throw new IllegalArgumentException("its last digits depend on the order");
-      case FIRST -> points.firstEntry().getValue();
-      case LAST -> points.lastEntry().getValue();
-      case LEAST -> extreme(points.values(), Comparator.reverseOrder());
-      case GREATEST -> extreme(points.values(), Comparator.naturalOrder());
-    };
-  }
-
-  private static double number(Object value) {
-    return value instanceof Number number ? number.doubleValue() : 0;
-  }
-
-  private static Object extreme(Collection<Object> values, Comparator<Double> order) {
-    return values.stream()
-        .filter(value -> !Double.isNaN(number(value)))
-        .max(Comparator.comparing(SummaryTest::number, order))
-        .orElseGet(() -> Arrays.asList(values.toArray()).get(0));
   }
 }

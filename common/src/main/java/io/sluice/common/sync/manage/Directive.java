@@ -5,6 +5,7 @@ import io.sluice.common.sync.ManagedKind;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.sync.SinkAttribute;
 import io.sluice.common.time.TimePrecision;
+import io.sluice.common.time.TimeRange;
 import java.util.Optional;
 
 /**
@@ -98,12 +99,19 @@ public sealed interface Directive {
   /**
    * Work that the sender is to do once.
    *
-   * @param selection the points that FETCH or SERIES asks for; all for the other kinds
+   * @param selection the points that FETCH or SERIES asks for, or the times that VERIFY or REPAIR
+   *     compares
    */
   record Request(long id, String user, Kind kind, PipeSelection selection) implements Directive {
     @Override
     public Directive withId(long other) {
       return new Request(other, user, kind, selection);
+    }
+
+    /** Returns whether it compares only some times. A sender before 0.6.0 would compare all. */
+    public boolean isRangedComparison() {
+      return (kind == Kind.VERIFY || kind == Kind.REPAIR)
+          && !selection.times().equals(TimeRange.ALL);
     }
 
     @Override
@@ -121,7 +129,7 @@ public sealed interface Directive {
                 : " " + PatternList.join(selection.patterns()));
       }
       if (kind != Kind.FETCH) {
-        return kind.name();
+        return kind + (isRangedComparison() ? " " + precision.describe(selection.times()) : "");
       }
       return "FETCH %s from %s to %s"
           .formatted(

@@ -1,6 +1,7 @@
 package io.sluice.datanode.request;
 
 import io.sluice.common.rpc.ScanReq;
+import io.sluice.common.thread.Cancellation;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.read.ScanRequest;
@@ -8,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.tsfile.enums.TSDataType;
 
-/** Converts scan requests to and from the structs of {@code cluster.thrift}. Pure. */
+/** Converts scan requests to and from the structs of {@code cluster.thrift}. */
 public final class ScanMessages {
   private ScanMessages() {}
 
@@ -24,14 +25,15 @@ public final class ScanMessages {
       types.add((int) type.serialize());
     }
     return new ScanReq(
-        region,
-        devices,
-        measurements,
-        request.times().first(),
-        request.times().last(),
-        request.descending(),
-        request.limitRows(),
-        types);
+            region,
+            devices,
+            measurements,
+            request.times().first(),
+            request.times().last(),
+            request.descending(),
+            request.limitRows(),
+            types)
+        .setReadId(Cancellation.current().id());
   }
 
   /**

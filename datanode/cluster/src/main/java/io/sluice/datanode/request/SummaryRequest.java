@@ -11,6 +11,7 @@ import io.sluice.storage.read.ScanRequest;
 import io.sluice.storage.read.SummaryScan;
 import io.sluice.storage.read.series.Panes;
 import io.sluice.storage.read.series.Statistic;
+import io.sluice.storage.read.series.StepRule;
 import io.sluice.storage.region.RegionView;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -69,7 +70,10 @@ public record SummaryRequest(SummaryScan summaries) implements RegionRequest<TsB
             summaries.panes().originMs(),
             summaries.panes().stepMs(),
             summaries.statistics().stream().map(Statistic::ordinal).toList())
-        .setQuerySeries(summaries.querySeries());
+        .setQuerySeries(summaries.querySeries())
+        .setHoldMax(summaries.steps().holdMax())
+        .setWrapsAt(summaries.steps().wrapsAt())
+        .setTolerance(summaries.steps().tolerance());
   }
 
   /**
@@ -83,6 +87,9 @@ public record SummaryRequest(SummaryScan summaries) implements RegionRequest<TsB
             ScanMessages.fromWire(req.getScan()),
             panes,
             statistics,
+            req.isSetHoldMax()
+                ? new StepRule(req.getHoldMax(), req.getWrapsAt(), req.getTolerance())
+                : StepRule.PLAIN,
             Math.max(1, req.getQuerySeries())));
   }
 

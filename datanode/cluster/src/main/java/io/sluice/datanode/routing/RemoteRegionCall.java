@@ -11,6 +11,7 @@ import io.sluice.common.rpc.Status;
 import io.sluice.common.rpc.WriteIdentity;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.thread.Cancellation;
 import io.sluice.datanode.membership.RemoteFailure;
 import io.sluice.datanode.request.RegionMessages;
 import io.sluice.datanode.request.RegionRequest;
@@ -133,9 +134,14 @@ final class RemoteRegionCall implements RegionCall {
 
   private <T> T call(InternalClients.Call<DataNodeService.Client, T> call)
       throws StatusException, ElsewhereException {
+    Cancellation query = Cancellation.current();
     try {
-      return routes.clients().callIdempotent(node.getInternal(), patience, call);
+      return routes
+          .clients()
+          .callIdempotent(
+              node.getInternal(), waitedMs -> query.isCancelled() || patience.over(waitedMs), call);
     } catch (TException e) {
+      new RemoteCancellation(node, routes.clients(), routes.executor()).check(query.id());
       if (others) {
         throw ElsewhereException.unanswered(RemoteFailure.unreachableText(node, e), e);
       }

@@ -6,6 +6,7 @@ import io.sluice.common.rpc.DataNodeService;
 import io.sluice.common.rpc.ScanResp;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.thread.NodeRuntime;
 import io.sluice.datanode.membership.RemoteFailure;
 import io.sluice.storage.read.RowBlocks;
 import java.nio.ByteBuffer;
@@ -22,6 +23,7 @@ import org.slf4j.LoggerFactory;
 /** The rows of a scan on another node. While the caller uses one block, the next one is fetched. */
 final class RemoteRows implements RowBlocks {
   private static final Logger LOG = LoggerFactory.getLogger(RemoteRows.class);
+  private static final long CANCELLATION_POLL_MS = 200;
 
   private final DataNodeLocation node;
   private final InternalClients<DataNodeService.Client> clients;
@@ -74,6 +76,10 @@ final class RemoteRows implements RowBlocks {
 
   private ScanResp received() throws StatusException {
     try {
+      while (!ahead.isDone()
+          && NodeRuntime.orAfter(CANCELLATION_POLL_MS, null, ahead).join() == null) {
+        new RemoteCancellation(node, clients, executor).check(scanId);
+      }
       return ahead.join();
     } catch (CompletionException e) {
       scanId = null;

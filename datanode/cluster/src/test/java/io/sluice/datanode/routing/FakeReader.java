@@ -1,7 +1,9 @@
 package io.sluice.datanode.routing;
 
+import io.sluice.common.Patience;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.thread.Cancellation;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.read.RegionReader;
 import io.sluice.storage.read.RowBlocks;
@@ -23,6 +25,11 @@ public final class FakeReader implements RegionReader {
 
   /** Block before which reading fails, -1 for never. */
   public volatile int failsAt = -1;
+
+  /** The block that is read until the query is cancelled, or -1. */
+  public volatile int endlessAt = -1;
+
+  public final AtomicInteger endlessReads = new AtomicInteger();
 
   public volatile ScanRequest last;
 
@@ -58,7 +65,7 @@ public final class FakeReader implements RegionReader {
   }
 
   @Override
-  public TsBlock summarize(RegionView view, SummaryScan request) {
+  public TsBlock summarize(RegionView view, SummaryScan request) throws StatusException {
     last = request.scan();
     lastSummaries = request;
     return block(0, request.scan());
@@ -69,7 +76,13 @@ public final class FakeReader implements RegionReader {
     return Optional.of(TSDataType.INT64);
   }
 
-  private TsBlock block(int number, ScanRequest request) {
+  private TsBlock block(int number, ScanRequest request) throws StatusException {
+    if (number == endlessAt) {
+      endlessReads.incrementAndGet();
+      Patience.await().until(Cancellation.current()::isCancelled);
+      endlessReads.decrementAndGet();
+      Cancellation.check();
+    }
     TsBlockBuilder builder = new TsBlockBuilder(request.types());
     for (int row = 0; row < rowsPerBlock; row++) {
       long time = (long) number * rowsPerBlock + row;

@@ -1,9 +1,8 @@
 package io.sluice.datanode.routing;
 
+import io.sluice.storage.read.StatisticsModel;
 import io.sluice.storage.read.SummaryScan;
 import io.sluice.storage.read.series.Statistic;
-import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -59,34 +58,11 @@ final class FakeSummaries {
         if (points.isEmpty() || !statistic.known(wanted.scan().types().get(i))) {
           rows.getColumnBuilder(column++).appendNull();
         } else {
-          rows.getColumnBuilder(column++).writeObject(value(statistic, points));
+          rows.getColumnBuilder(column++)
+              .writeObject(StatisticsModel.of(statistic, points, wanted.steps()));
         }
       }
     }
     rows.declarePosition();
-  }
-
-  private static Object value(Statistic statistic, NavigableMap<Long, Object> points) {
-    return switch (statistic) {
-      case COUNT -> (long) points.size();
-      case FIRST_MS -> points.firstKey();
-      case LAST_MS -> points.lastKey();
-      case SUM -> points.values().stream().mapToDouble(FakeSummaries::number).sum();
-      case FIRST -> points.firstEntry().getValue();
-      case LAST -> points.lastEntry().getValue();
-      case LEAST -> greatest(points.values(), Comparator.reverseOrder());
-      case GREATEST -> greatest(points.values(), Comparator.naturalOrder());
-    };
-  }
-
-  private static double number(Object value) {
-    return ((Number) value).doubleValue();
-  }
-
-  private static Object greatest(Collection<Object> values, Comparator<Double> order) {
-    return values.stream()
-        .filter(value -> !Double.isNaN(number(value)))
-        .max(Comparator.comparing(FakeSummaries::number, order))
-        .orElseGet(() -> values.iterator().next());
   }
 }

@@ -2,6 +2,7 @@ package io.sluice.datanode.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.common.Patience;
 import io.sluice.common.path.PathPattern;
@@ -17,6 +18,7 @@ import io.sluice.common.sync.SharedDevice;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.common.sync.SourceHistory;
+import io.sluice.common.thread.Cancellation;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.internal.client.ReceivingCluster;
 import io.sluice.datanode.loopback.FakeRegionsNode;
@@ -32,6 +34,7 @@ import io.sluice.storage.read.ScanRequest;
 import io.sluice.storage.read.SummaryScan;
 import io.sluice.storage.read.series.Panes;
 import io.sluice.storage.read.series.Statistic;
+import io.sluice.storage.read.series.StepRule;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.Change;
@@ -41,6 +44,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -56,6 +60,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("replicas")
 class RegionRoutesTest {
@@ -155,11 +161,33 @@ class RegionRoutesTest {
   @Test
   void summariesComeInOneBlock() throws Exception {
     List<Statistic> statistics = List.of(Statistic.LAST, Statistic.COUNT);
-    SummaryScan wanted = new SummaryScan(SCAN, new Panes(-3, 60_000), statistics);
+    SummaryScan wanted =
+        new SummaryScan(SCAN, new Panes(-3, 60_000), statistics, new StepRule(7, 65_536, 0.5), 2);
     TsBlock block = toRemote().ask(new SummaryRequest(wanted));
     assertThat(block.getPositionCount()).isEqualTo(there.reader.rowsPerBlock);
     assertThat(there.reader.lastSummaries).isEqualTo(wanted);
     assertThat(remote.openViews).hasValue(0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 0", "false, 0", "false, 1"})
+  void aCancelledQueryStopsOnTheOtherNode(boolean summaries, int block) {
+    there.reader.endlessAt = block;
+    var timeout = new StatusException(StatusCode.QUERY_TIMEOUT, "too long");
+    var query =
+        new Cancellation(
+            () -> Optional.of(timeout).filter(any -> there.reader.endlessReads.get() > 0));
+    assertThatThrownBy(() -> query.run(() -> summaries ? toRemote().ask(COUNTS) : secondBlock()))
+        .isSameAs(timeout);
+    Patience.await()
+        .until(() -> there.reader.endlessReads.get() == 0 && remote.openViews.get() == 0);
+  }
+
+  private TsBlock secondBlock() throws StatusException {
+    try (RowBlocks rows = toRemote().scan(SCAN)) {
+      rows.next();
+      return rows.next();
+    }
   }
 
   @Test

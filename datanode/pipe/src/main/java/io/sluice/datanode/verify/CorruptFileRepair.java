@@ -56,8 +56,8 @@ public final class CorruptFileRepair {
   public record Outcome(CorruptFile file, String receiver, Repaired repaired) {}
 
   /**
-   * Sends one region's rows for each of the receiver's corrupt files. A file is repaired once every
-   * region that ever contributed to it has done so.
+   * Sends one region's rows for each of the receiver's corrupt files that overlaps the compared
+   * times. A file is repaired once every region that ever contributed to it has done so.
    *
    * @return empty when the receiver has none
    * @throws StatusException saying why it cannot be done, as with {@link PipeVerifier#verify}
@@ -70,6 +70,9 @@ public final class CorruptFileRepair {
         receivers.reach(
             pipe.number(), region.id(), database, () -> progress.receivers(region.id()))) {
       for (CorruptFile file : receiver.corrupt()) {
+        if (pipe.isNarrowed() && !file.times().overlaps(pipe.times())) {
+          continue;
+        }
         boolean unselected = mayHoldUnselectedRows(receiver, file, pipe, database);
         if (unselected && !force) {
           outcomes.add(new Outcome(file, receiver.named(), Repaired.not(UNSELECTED)));

@@ -280,9 +280,9 @@ public final class PipeVerifier {
       throws StatusException {
     // An explicit range also reaches the late rows that the sender still has before its cutoff.
     RegionReport report =
-        pipe.times().equals(pipe.scope().selection().times())
-            ? verify(pipe, region, database)
-            : within(pipe.times(), pipe, region, database);
+        pipe.isNarrowed()
+            ? within(pipe.times(), pipe, region, database)
+            : verify(pipe, region, database);
     List<Resend.Part> parts =
         report.differences().stream()
             .filter(RowDifference::repairable)

@@ -38,4 +38,9 @@ public record VerifiedPipe(
   public VerifiedPipe inheriting(long before) {
     return new VerifiedPipe(number, scope, feeds, task, times, before);
   }
+
+  /** Returns whether only a part of the selected times is compared. */
+  boolean isNarrowed() {
+    return !times.equals(scope.selection().times());
+  }
 }

@@ -6,29 +6,36 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.expression.ColumnExpression;
 import io.sluice.datanode.query.operator.FilteredRows;
 import io.sluice.datanode.query.operator.SortColumn;
-import io.sluice.datanode.query.plan.ScanPlan;
 import io.sluice.datanode.query.plan.SelectedSeries;
+import io.sluice.datanode.request.SummaryRequest;
 import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.routing.ClusterRegions;
+import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.expression.ExpressionText;
 import io.sluice.sql.statement.SortKey;
 import io.sluice.storage.point.SeriesInfo;
-import io.sluice.storage.read.NoRows;
+import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.read.ScanRequest;
+import io.sluice.storage.read.SummaryScan;
 import io.sluice.storage.read.series.Panes;
 import io.sluice.storage.read.series.Statistic;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
+import org.apache.tsfile.read.common.block.column.BinaryColumn;
+import org.apache.tsfile.read.common.block.column.TimeColumn;
+import org.apache.tsfile.utils.Binary;
 
 /**
  * SELECT LAST: a row for each series with its last point; one without a point has no row. Regions
@@ -40,6 +47,10 @@ final class LastPoints implements RowBlocks {
 
   private static final int BLOCK_SERIES = 1_000;
   private static final String[] COLUMNS = {"Timeseries", "Value", "DataType"};
+  private static final List<Statistic> WANTED = List.of(Statistic.LAST_MS, Statistic.LAST);
+  private static final Map<TSDataType, Binary> TYPE_NAMES =
+      Stream.of(TSDataType.values())
+          .collect(Collectors.toMap(type -> type, type -> binary(type.name())));
 
   private final ClusterRegions regions;
   private final List<SelectedSeries.Found> series;
@@ -50,7 +61,12 @@ final class LastPoints implements RowBlocks {
 
   private int next;
 
-  private record Point(long timeMs, String text) {}
+  private record Point(long time, Binary text) {}
+
+  /**
+   * The places of some series that one request can read, because they have the same region and TTL.
+   */
+  private record Request(RegionAccess region, long ttlMs, List<Integer> places) {}
 
   private LastPoints(
       ClusterRegions regions,
@@ -73,7 +89,7 @@ final class LastPoints implements RowBlocks {
       List<SelectedSeries.Found> series,
       TimeRange times,
       ColumnExpression condition) {
-    StatementResult.Rows empty = table().result();
+    StatementResult.Rows empty = new ResultTable().text(COLUMNS).withTime().result();
     return new StatementResult.Rows(
         empty.columns(), true, new LastPoints(regions, series, times, condition));
   }
@@ -97,10 +113,6 @@ final class LastPoints implements RowBlocks {
     return keys;
   }
 
-  private static ResultTable table() {
-    return new ResultTable().text(COLUMNS).withTime();
-  }
-
   @Override
   public TsBlock next() throws StatusException {
     TsBlock block = null;
@@ -113,59 +125,93 @@ final class LastPoints implements RowBlocks {
   }
 
   private TsBlock points(List<SelectedSeries.Found> some) throws StatusException {
-    List<Point> points = new ArrayList<>(Collections.nCopies(some.size(), null));
-    List<Integer> others = told(some, points);
-    List<Point> read = regions.each(others, place -> read(some.get(place)));
-    for (int i = 0; i < read.size(); i++) {
-      points.set(others.get(i), read.get(i));
+    Point[] points = new Point[some.size()];
+    List<Request> requests = new ArrayList<>();
+    List<Integer> scanned = new ArrayList<>();
+    for (int place = 0; place < points.length; place++) {
+      SelectedSeries.Found one = some.get(place);
+      (condition == null && Statistic.LAST.known(typeOf(one))
+              ? requestFor(one, requests).places()
+              : scanned)
+          .add(place);
     }
-    ResultTable table = table();
-    for (int i = 0; i < points.size(); i++) {
-      Point point = points.get(i);
-      if (point != null) {
-        SeriesInfo one = some.get(i).series();
-        table.rowAt(point.timeMs(), one.key().path(), point.text(), one.spec().type().name());
+    regions.each(requests, request -> ask(request, some, points)).forEach(scanned::addAll);
+    regions.each(scanned, place -> points[place] = read(some.get(place)));
+    return block(some, points);
+  }
+
+  /** Series of one database are adjacent, so the search begins at the end. */
+  private static Request requestFor(SelectedSeries.Found one, List<Request> requests) {
+    long ttlMs = one.region().ttlMs(one.series().device());
+    for (int i = requests.size() - 1; i >= 0; i--) {
+      Request request = requests.get(i);
+      if (request.region() == one.region() && request.ttlMs() == ttlMs) {
+        return request;
       }
     }
-    return table.blocks().next();
+    var request = new Request(one.region(), ttlMs, new ArrayList<>());
+    requests.add(request);
+    return request;
   }
 
   /**
-   * Gets the points that regions know from statistics.
-   *
-   * @return the places of the other series
+   * Stores the points of a request. Returns its places if the region's node is too old to answer.
    */
-  private List<Integer> told(List<SelectedSeries.Found> some, List<Point> points)
+  private List<Integer> ask(Request request, List<SelectedSeries.Found> some, Point[] points)
       throws StatusException {
-    ScanPlan plan = new ScanPlan(regions);
-    List<Integer> asked = new ArrayList<>();
-    List<Integer> others = new ArrayList<>();
-    for (int i = 0; i < some.size(); i++) {
-      boolean known = condition == null && Statistic.LAST.known(typeOf(some.get(i)));
-      (known ? asked : others).add(i);
-      if (known) {
-        plan.place(some.get(i));
-      }
+    List<SeriesKey> keys = new ArrayList<>(request.places().size());
+    List<TSDataType> types = new ArrayList<>(request.places().size());
+    for (int place : request.places()) {
+      keys.add(some.get(place).series().key());
+      types.add(typeOf(some.get(place)));
     }
-    List<Statistic> wanted = List.of(Statistic.LAST_MS, Statistic.LAST);
-    try (RowBlocks rows =
-        asked.isEmpty() ? NoRows.INSTANCE : plan.summarize(times, Panes.ONE, wanted)) {
-      TsBlock row = rows.next();
-      for (int i = 0; row != null && i < asked.size(); i++) {
-        Column timeMs = row.getColumn(2 * i);
-        if (!timeMs.isNull(0)) {
-          String value = text(typeOf(some.get(asked.get(i))), row.getColumn(2 * i + 1));
-          points.set(asked.get(i), new Point(timeMs.getLong(0), value));
-        }
-      }
-      return others;
+    TsBlock row;
+    try {
+      row =
+          request
+              .region()
+              .ask(
+                  new SummaryRequest(
+                      new SummaryScan(
+                          new ScanRequest(keys, types, times, false, 1), Panes.ONE, WANTED)));
     } catch (StatusException e) {
       if (e.code() != StatusCode.UNSUPPORTED) {
         throw e;
       }
-      // A node of the first release leads some of these regions.
-      return IntStream.range(0, some.size()).boxed().toList();
+      return request.places();
     }
+    for (int i = 0; row != null && i < keys.size(); i++) {
+      Column time = row.getColumn(2 * i);
+      if (!time.isNull(0)) {
+        points[request.places().get(i)] =
+            new Point(time.getLong(0), binary(text(types.get(i), row.getColumn(2 * i + 1))));
+      }
+    }
+    return List.of();
+  }
+
+  private static TsBlock block(List<SelectedSeries.Found> some, Point[] points) {
+    long[] times = new long[points.length];
+    Binary[][] texts = new Binary[COLUMNS.length][points.length];
+    int rows = 0;
+    for (int place = 0; place < points.length; place++) {
+      if (points[place] != null) {
+        SeriesInfo one = some.get(place).series();
+        times[rows] = points[place].time();
+        texts[0][rows] = binary(one.key().path());
+        texts[1][rows] = points[place].text();
+        texts[2][rows++] = TYPE_NAMES.get(one.spec().type());
+      }
+    }
+    Column[] columns = new Column[texts.length];
+    for (int i = 0; i < columns.length; i++) {
+      columns[i] = new BinaryColumn(rows, Optional.empty(), texts[i]);
+    }
+    return rows == 0 ? null : new TsBlock(rows, new TimeColumn(rows, times), columns);
+  }
+
+  private static Binary binary(String text) {
+    return new Binary(text, StandardCharsets.UTF_8);
   }
 
   /** Null when there is none. */
@@ -177,7 +223,7 @@ final class LastPoints implements RowBlocks {
       TsBlock block = rows.next();
       return block == null
           ? null
-          : new Point(block.getTimeByIndex(0), text(typeOf(one), block.getColumn(0)));
+          : new Point(block.getTimeByIndex(0), binary(text(typeOf(one), block.getColumn(0))));
     }
   }
 

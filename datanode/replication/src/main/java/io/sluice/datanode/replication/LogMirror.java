@@ -7,6 +7,7 @@ import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.manifest.Manifest;
 import io.sluice.storage.region.manifest.ManifestListing;
 import io.sluice.storage.region.store.RegionFolder;
+import io.sluice.storage.rollup.Rollups;
 import io.sluice.storage.tsfile.read.BlockChecksums;
 import io.sluice.storage.tsfile.read.FileKey;
 import java.io.IOException;
@@ -129,7 +130,7 @@ record LogMirror(UUID id, DataDisk from, DataDisk to) {
           Files.createLink(target.resolve(name), copy);
         } else if (!Files.isDirectory(entry)) {
           copy(entry, target.resolve(name), RateLimiter.NONE);
-        } else if (!name.equals(IMAGES)) {
+        } else if (!name.equals(IMAGES) && !name.equals(Rollups.DIRECTORY)) {
           copyTree(entry, target.resolve(name), copies);
         }
       }

@@ -1,11 +1,13 @@
 package io.sluice.storage.read.series;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.thread.Cancellation;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.DeletedRanges;
 import io.sluice.storage.point.ExactConversion;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.rollup.Bucket;
 import io.sluice.storage.tsfile.read.ChunkPages;
 import io.sluice.storage.tsfile.read.ChunkSpan;
 import io.sluice.storage.tsfile.read.FileKey;
@@ -44,7 +46,7 @@ final class FileSource extends SeriesSource {
   private PageScan scan;
 
   FileSource(
-      int rank,
+      long rank,
       long bound,
       SealedFileReader reader,
       FileKey file,
@@ -63,9 +65,15 @@ final class FileSource extends SeriesSource {
     this.order = order;
   }
 
-  @Override
-  void readThrough(PageScan scan) {
+  /** Lets each {@link #refine} overwrite the points that this source has provided before. */
+  FileSource readingThrough(PageScan scan) {
     this.scan = scan;
+    return this;
+  }
+
+  @Override
+  boolean isLocated() {
+    return chunks != null;
   }
 
   @Override
@@ -76,6 +84,7 @@ final class FileSource extends SeriesSource {
         Collections.reverse(chunks);
       }
     } else if (pages == null) {
+      Cancellation.check();
       ChunkSpan chunk = chunks.get(nextChunk++);
       PointTypes.check(series, type, chunk.type(), () -> "file " + file.path());
       pages = reader.pages(chunk);
@@ -121,12 +130,14 @@ final class FileSource extends SeriesSource {
   }
 
   @Override
-  ToldPoints statistics() {
+  Bucket statistics() {
     if (chunks == null) {
       return null;
     }
     ToldPoints next = pages == null ? chunks.get(nextChunk).told() : pages.told(page(takenPages));
-    return next.type() == type && !hidden.touch(next.times()) ? next : null;
+    return next.type() == type && !hidden.touch(next.times())
+        ? IndexedStatistics.toBucket(next)
+        : null;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.sluice.storage.read.series;
 
 import java.math.BigInteger;
+import java.util.OptionalLong;
 
 /** An exact sum of 64-bit integers. It has 128 bits, so it does not overflow. Not thread-safe. */
 public final class IntegerSum {
@@ -20,6 +21,11 @@ public final class IntegerSum {
   public void add(IntegerSum other) {
     carries += other.carries;
     add(other.low);
+  }
+
+  /** Returns the sum if it fits into a long. */
+  OptionalLong toLong() {
+    return carries == 0 ? OptionalLong.of(low) : OptionalLong.empty();
   }
 
   /** Returns the sum, rounded to the nearest double. */

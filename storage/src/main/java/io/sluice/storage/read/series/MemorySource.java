@@ -18,7 +18,7 @@ final class MemorySource extends SeriesSource {
   private boolean read;
 
   MemorySource(
-      int rank,
+      long rank,
       long bound,
       RegionView.Memory memory,
       SeriesKey key,
@@ -51,6 +51,11 @@ final class MemorySource extends SeriesSource {
     PointTypes.check(key, type, left.type(), () -> "memory");
     provide(order.keyed(ExactConversion.widen(left, type)));
     return true;
+  }
+
+  @Override
+  boolean isLocated() {
+    return read;
   }
 
   @Override

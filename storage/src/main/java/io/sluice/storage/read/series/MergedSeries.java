@@ -2,9 +2,8 @@ package io.sluice.storage.read.series;
 
 import io.sluice.common.status.StatusException;
 import io.sluice.storage.point.PointBatch;
-import io.sluice.storage.tsfile.read.ToldPoints;
+import io.sluice.storage.rollup.Bucket;
 import java.util.Comparator;
-import java.util.List;
 import java.util.PriorityQueue;
 import java.util.function.Predicate;
 import org.apache.tsfile.enums.TSDataType;
@@ -32,7 +31,7 @@ public final class MergedSeries {
 
   private final TSDataType type;
   private final int gatheredMax;
-  private final PriorityQueue<SeriesSource> queue;
+  private final PriorityQueue<SeriesSource> queue = new PriorityQueue<>(NEXT_FIRST);
   private long[] gatheredKeys;
   private Object gatheredValues;
   private int gathered;
@@ -40,11 +39,16 @@ public final class MergedSeries {
   /**
    * @param pointsWanted how many points the caller uses at a time, at most
    */
-  MergedSeries(TSDataType type, List<SeriesSource> sources, int pointsWanted) {
+  MergedSeries(TSDataType type, int pointsWanted) {
     this.type = type;
     this.gatheredMax = Math.min(GATHERED_POINTS_MAX, pointsWanted);
-    this.queue = new PriorityQueue<>(Math.max(1, sources.size()), NEXT_FIRST);
-    this.queue.addAll(sources);
+  }
+
+  /**
+   * Adds a source. While another one is refined, it may add sources that do not precede its bound.
+   */
+  void add(SeriesSource source) {
+    queue.add(source);
   }
 
   /** The next points, at least one; null at the end. */
@@ -86,21 +90,19 @@ public final class MergedSeries {
   }
 
   /**
-   * Skips the next chunk or page and returns its statistics, if no other source can have a point
-   * within its times. A page that spans others is decoded, and then overlaps only those chunks and
-   * pages that its points fall into. For ascending scans, and not to be mixed with {@link #next}.
+   * Skips the next bucket, chunk or page and returns its statistics, if no other source can have a
+   * point within its times. A page that spans others is decoded, and then overlaps only those
+   * chunks and pages that its points fall into. For ascending scans, and not to be mixed with
+   * {@link #next}.
    *
    * @param usable whether the caller can use these statistics instead of the points
    * @return null if {@link #nextRun} comes next
    */
-  ToldPoints nextStatistics(Predicate<ToldPoints> usable) throws StatusException {
+  Bucket nextStatistics(Predicate<Bucket> usable) throws StatusException {
     while (!queue.isEmpty() && !queue.peek().ready()) {
       SeriesSource source = queue.poll();
-      ToldPoints next = source.statistics();
-      boolean skip =
-          next != null
-              && (queue.isEmpty() || next.times().last() < queue.peek().bound())
-              && usable.test(next);
+      Bucket next = source.statistics();
+      boolean skip = next != null && usable.test(next) && othersBeginAfter(next.times().last());
       if (skip ? source.skipUnread() : source.refine()) {
         queue.add(source);
       }
@@ -109,6 +111,20 @@ public final class MergedSeries {
       }
     }
     return null;
+  }
+
+  /** The time range of a file can begin before that of the series, so it alone does not decide. */
+  private boolean othersBeginAfter(long key) throws StatusException {
+    while (!queue.isEmpty() && queue.peek().bound() <= key) {
+      if (queue.peek().isLocated()) {
+        return false;
+      }
+      SeriesSource other = queue.poll();
+      if (other.refine()) {
+        queue.add(other);
+      }
+    }
+    return true;
   }
 
   /**

@@ -2,16 +2,20 @@ package io.sluice.storage.read.series;
 
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.Route;
+import io.sluice.common.thread.Cancellation;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.DeletedRanges;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.rollup.BucketCoder;
+import io.sluice.storage.rollup.SeriesRollups;
 import io.sluice.storage.tsfile.read.ChunkSpan;
 import io.sluice.storage.tsfile.read.FileKey;
 import io.sluice.storage.tsfile.read.PageScan;
 import io.sluice.storage.tsfile.read.SealedFileReader;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -19,171 +23,308 @@ import java.util.function.Predicate;
 import org.apache.tsfile.enums.TSDataType;
 
 /**
- * The memtables and files that may hold points for one request, oldest range first. A file may be
- * newer than a memtable that is still being flushed.
+ * The memtables and files that may hold points for one request. A series opens a file only when its
+ * scan reaches the times of that file. Not thread-safe.
  */
 public final class ScanSources {
-  /** Looking into this many parts is cheaper than finding out which of them have the device. */
-  private static final int FEW_PARTS = 16;
+  /** Looking into this many files is cheaper than finding out which of them have a series. */
+  private static final int FEW_FILES = 16;
 
   private final RegionView view;
   private final SealedFileReader reader;
-  private final List<Part> all = new ArrayList<>();
+  private final FileKnowledge knowledge;
+  private final FileList files;
+  private final List<RegionView.Memory> memory;
+  private final ScanOrder order;
+  private TimeRange times;
+  private DeletedRanges outside;
 
-  /** The parts of the device that was asked for last, or null. */
-  private DeviceParts last;
+  /** The positions of the files that overlap the times, by their first key. */
+  private int[] candidates;
 
-  private record DeviceParts(String device, List<Part> parts) {}
+  /** The device that was asked for last, or null. */
+  private DeviceFiles device;
 
-  /**
-   * A memtable or a file.
-   *
-   * @param end of its range: deletions after it hide its points
-   * @param times a range that contains all its points
-   * @param memory null for a file
-   * @param file null for a memtable
-   */
-  record Part(long end, Route route, TimeRange times, RegionView.Memory memory, FileKey file) {}
+  /** Remembers which candidates are known to lack a device. */
+  private record DeviceFiles(String path, Predicate<FileKey> mayHold, BitSet lacking) {}
 
-  public ScanSources(RegionView view, SealedFileReader reader, TimeRange times) {
+  public ScanSources(
+      RegionView view,
+      SealedFileReader reader,
+      FileKnowledge knowledge,
+      TimeRange times,
+      ScanOrder order) {
     this.view = view;
     this.reader = reader;
-    for (SealedFile file : view.files()) {
-      if (file.path() != null && file.times().overlaps(times)) {
-        var key = new FileKey(file.path(), file.lengthBytes(), file.crc32c());
-        all.add(new Part(file.end(), file.route(), file.times(), null, key));
-      }
-    }
-    for (RegionView.Memory memory : view.memory()) {
-      all.add(new Part(memory.end(), memory.route(), TimeRange.ALL, memory, null));
-    }
-    // A stable sort: of two parts with the same end, the memtable stays behind the file.
-    all.sort(Comparator.comparingLong(Part::end));
-  }
-
-  /** Returns all parts, by ascending rank. */
-  List<Part> parts() {
-    return all;
-  }
-
-  /** Returns the parts that may have the device, by ascending rank. */
-  private List<Part> parts(String device) {
-    if (all.size() <= FEW_PARTS) {
-      return all;
-    }
-    if (last == null || !last.device().equals(device)) {
-      last = new DeviceParts(device, all.stream().filter(mayHold(device)).toList());
-    }
-    return last.parts();
-  }
-
-  /** Returns a test that fails only for parts that lack the device. It reads nothing. */
-  Predicate<Part> mayHold(String device) {
-    if (all.size() <= FEW_PARTS) {
-      return part -> true;
-    }
-    Predicate<FileKey> inFile = reader.mayHold(device);
-    return part -> part.file() == null ? part.memory().holds(device) : inFile.test(part.file());
-  }
-
-  /** A series' points of all parts within {@code times}, merged. */
-  public MergedSeries merged(SeriesKey series, TSDataType type, TimeRange times, ScanOrder order) {
-    return merged(series, type, times, order, Integer.MAX_VALUE);
-  }
-
-  /** The same for a caller that uses only some points at a time. */
-  public MergedSeries merged(
-      SeriesKey series, TSDataType type, TimeRange times, ScanOrder order, int pointsWanted) {
-    return new MergedSeries(type, sources(series, type, times, order), pointsWanted);
+    this.knowledge = knowledge;
+    this.files = knowledge.filesOf(view, times);
+    this.memory =
+        view.memory().stream().sorted(Comparator.comparingLong(RegionView.Memory::end)).toList();
+    this.order = order;
+    this.times = times;
+    this.outside = DeletedRanges.NONE.butOnly(times);
+    this.candidates = files.within(times, order);
   }
 
   /**
-   * Merges in ascending order for {@link MergedSeries#nextStatistics}. All indexes are read first,
-   * because the time range of a file can begin before that of the series. The points of a run are
-   * valid until the next call.
-   *
-   * @param querySeries the number of series that share the cache of pages in this query
+   * Limits the scan to a part of its times. Series that were opened before must not be read any
+   * more.
    */
-  public MergedSeries indexed(SeriesKey series, TSDataType type, TimeRange times, int querySeries)
-      throws StatusException {
-    List<SeriesSource> withPoints = new ArrayList<>();
-    PageScan scan = reader.scan(querySeries);
-    for (SeriesSource source : sources(series, type, times, ScanOrder.ASCENDING)) {
-      if (source.refine()) {
-        source.readThrough(scan);
-        withPoints.add(source);
-      }
-    }
-
-    return new MergedSeries(type, withPoints, Integer.MAX_VALUE);
+  public void narrow(TimeRange part) {
+    times = part;
+    outside = DeletedRanges.NONE.butOnly(part);
+    candidates = files.overlapping(candidates, part);
+    device = null;
   }
 
-  private List<SeriesSource> sources(
-      SeriesKey series, TSDataType type, TimeRange times, ScanOrder order) {
-    List<Part> parts = parts(series.device());
-    var sources = new OfSeries(series, type, times, order, DeletedRanges.NONE.butOnly(times));
-    List<SeriesSource> visible = new ArrayList<>();
-    for (int rank = 0; rank < parts.size(); rank++) {
-      sources.in(parts.get(rank), rank).ifPresent(visible::add);
+  /** Returns the key at which the scan has passed so many files and reaches another. */
+  public long keyAfterFiles(long count) {
+    return count < candidates.length ? boundOf(candidates[(int) count]) : Long.MAX_VALUE;
+  }
+
+  public boolean hasManyFiles() {
+    return candidates.length > FEW_FILES;
+  }
+
+  /** Returns the width of the finest buckets of rollups. */
+  public long bucketTicks() {
+    return knowledge.rollups().widths().get(0);
+  }
+
+  /** Prepares to find the first point of series. */
+  public FirstPoints firstPoints() {
+    return new FirstPoints(
+        this, files, view.directory().orElse(null), knowledge.searches(), times, order);
+  }
+
+  /**
+   * Merges the points of a series for a caller that uses at most {@code pointsWanted} at a time.
+   */
+  public MergedSeries merged(SeriesKey series, TSDataType type, int pointsWanted) {
+    var own = new OfSeries(series, type);
+    return own.merge(pointsWanted, own::inFile);
+  }
+
+  /**
+   * Merges an ascending scan for {@link MergedSeries#nextStatistics}. The points of a run are valid
+   * until the next call.
+   *
+   * @param querySeries the number of series that share the cache of pages in this query
+   * @param needsRollup whether the rollup of a file with these times is worth reading
+   */
+  public MergedSeries summarized(
+      SeriesKey series, TSDataType type, int querySeries, Predicate<TimeRange> needsRollup) {
+    var own = new OfSeries(series, type);
+    PageScan scan = reader.scan(querySeries);
+    return own.merge(
+        Integer.MAX_VALUE, candidate -> own.summarizedIn(candidate, scan, needsRollup));
+  }
+
+  int candidateCount() {
+    return candidates.length;
+  }
+
+  int positionOf(int candidate) {
+    return candidates[candidate];
+  }
+
+  /** Returns a lower bound for the keys that the scan finds in a file. */
+  long boundOf(int position) {
+    return Math.max(order.firstKey(files.files().get(position).times()), order.firstKey(times));
+  }
+
+  /**
+   * Ranks leave room between two files, because a file can be newer than a memtable that is being
+   * flushed.
+   */
+  static long rankOf(int position) {
+    return (position + 1L) << Integer.SIZE;
+  }
+
+  private static FileKey keyOf(SealedFile file) {
+    return new FileKey(file.path(), file.lengthBytes(), file.crc32c());
+  }
+
+  private DeviceFiles filesOf(String path) {
+    if (device == null || !device.path().equals(path)) {
+      device =
+          new DeviceFiles(path, hasManyFiles() ? reader.mayHold(path) : file -> true, new BitSet());
     }
-    return visible;
+    return device;
+  }
+
+  private interface Opener {
+    Optional<SeriesSource> open(int candidate) throws StatusException;
   }
 
   /** Creates the sources of one series. */
   final class OfSeries {
     private final SeriesKey series;
     private final TSDataType type;
-    private final TimeRange times;
-    private final ScanOrder order;
-    private final DeletedRanges outside;
     private final List<RegionView.Hidden> deletions;
+
+    // These are null until a file is needed.
+    private DeviceFiles deviceFiles;
+    private SeriesRollups rollups;
 
     /**
      * Accepts the chunks that can belong to the series as it is now. A deletion that an old version
      * stored with a limited range can leave chunks of an earlier series with another type.
      */
-    private final Predicate<ChunkSpan> current;
+    private Predicate<ChunkSpan> current;
 
-    /**
-     * @param outside all times except {@code times}
-     */
-    OfSeries(
-        SeriesKey series,
-        TSDataType type,
-        TimeRange times,
-        ScanOrder order,
-        DeletedRanges outside) {
+    OfSeries(SeriesKey series, TSDataType type) {
       this.series = series;
       this.type = type;
-      this.times = times;
-      this.order = order;
-      this.outside = outside;
       this.deletions = view.hidden(series);
-      boolean remnants = !deletions.isEmpty() && RegionView.Hidden.leaveRemnants(deletions);
-      this.current = chunk -> !remnants || chunk.type() == type;
     }
 
-    /** Returns the source for a part, or nothing if all its times are hidden. */
-    Optional<SeriesSource> in(Part part, int rank) {
-      DeletedRanges hidden = deletions.isEmpty() ? outside : hiddenIn(part);
-      if (hidden.cover(part.times())) {
+    List<RegionView.Hidden> deletions() {
+      return deletions;
+    }
+
+    List<SeriesSource> inMemory() {
+      List<SeriesSource> sources = new ArrayList<>();
+      for (int i = 0; i < memory.size(); i++) {
+        RegionView.Memory table = memory.get(i);
+        if (table.holds(series.device())) {
+          long rank = rankOf(files.countUpTo(table.end()) - 1) + 1 + i;
+          sources.add(
+              new MemorySource(
+                  rank,
+                  order.firstKey(times),
+                  table,
+                  series,
+                  type,
+                  hidden(table.end(), table.route(), times),
+                  order));
+        }
+      }
+      return sources;
+    }
+
+    /** Returns the first candidate from this one on that may have the device, or their number. */
+    int nextCandidate(int from) {
+      if (deviceFiles == null) {
+        deviceFiles = filesOf(series.device());
+        rollups = knowledge.rollups().of(view, series);
+        boolean remnants = RegionView.Hidden.leaveRemnants(deletions);
+        current = chunk -> !remnants || chunk.type() == type;
+      }
+      return deviceFiles.lacking().nextClearBit(from);
+    }
+
+    /**
+     * Returns the source for a result of {@link #nextCandidate}, unless it is known to have no
+     * point.
+     */
+    Optional<SeriesSource> inFile(int candidate) throws StatusException {
+      return hiddenIn(candidate).map(hidden -> stored(candidates[candidate], hidden));
+    }
+
+    private Optional<SeriesSource> summarizedIn(
+        int candidate, PageScan scan, Predicate<TimeRange> needsRollup) throws StatusException {
+      int position = candidates[candidate];
+      SealedFile file = files.files().get(position);
+      return hiddenIn(candidate)
+          .map(
+              hidden -> {
+                BucketCoder.Decoder buckets =
+                    needsRollup.test(file.times()) ? rollups.bucketsOf(file).orElse(null) : null;
+                return buckets == null || buckets.type() != type
+                    ? stored(position, hidden).readingThrough(scan)
+                    : new RolledUpSource(
+                        rankOf(position),
+                        boundOf(position),
+                        buckets,
+                        hidden,
+                        part -> stored(position, hidden.butOnly(part)).readingThrough(scan));
+              });
+    }
+
+    private FileSource stored(int position, DeletedRanges hidden) {
+      return new FileSource(
+          rankOf(position),
+          boundOf(position),
+          reader,
+          keyOf(files.files().get(position)),
+          series,
+          type,
+          hidden,
+          current,
+          order);
+    }
+
+    /** Returns the hidden times of a file, or nothing if it cannot have a visible point. */
+    private Optional<DeletedRanges> hiddenIn(int candidate) throws StatusException {
+      SealedFile file = files.files().get(candidates[candidate]);
+      if (hasManyFiles() && rollups.isAbsentFrom(file)) {
         return Optional.empty();
       }
-      long bound = order.firstKey(part.times().intersect(times));
-      return Optional.of(
-          part.file() == null
-              ? new MemorySource(rank, bound, part.memory(), series, type, hidden, order)
-              : new FileSource(
-                  rank, bound, reader, part.file(), series, type, hidden, current, order));
+      if (!deviceFiles.mayHold().test(keyOf(file))) {
+        deviceFiles.lacking().set(candidate);
+        return Optional.empty();
+      }
+      Cancellation.check();
+      DeletedRanges hidden = hidden(file.end(), file.route(), file.times());
+      return hidden.cover(file.times()) ? Optional.empty() : Optional.of(hidden);
     }
 
-    private DeletedRanges hiddenIn(Part part) {
-      List<TimeRange> ranges =
-          deletions.stream()
-              .filter(deletion -> deletion.hides(part.end(), part.route()))
-              .map(RegionView.Hidden::range)
-              .toList();
+    private DeletedRanges hidden(long end, Route route, TimeRange stored) {
+      List<TimeRange> ranges = new ArrayList<>();
+      for (RegionView.Hidden deletion : deletions) {
+        if (deletion.range().overlaps(stored) && deletion.hides(end, route)) {
+          ranges.add(deletion.range());
+        }
+      }
       return ranges.isEmpty() ? outside : DeletedRanges.of(ranges).butOnly(times);
+    }
+
+    private MergedSeries merge(int pointsWanted, Opener opener) {
+      var merged = new MergedSeries(type, pointsWanted);
+      inMemory().forEach(merged::add);
+      merged.add(new UnopenedFiles(merged, opener));
+      return merged;
+    }
+
+    /**
+     * Stands for the files that a merge has not reached. Refining it adds the next one to the
+     * merge.
+     */
+    private final class UnopenedFiles extends SeriesSource {
+      private final MergedSeries merged;
+      private final Opener opener;
+
+      /** -1 until the merge begins. */
+      private int next = -1;
+
+      UnopenedFiles(MergedSeries merged, Opener opener) {
+        super(0, Long.MIN_VALUE);
+        this.merged = merged;
+        this.opener = opener;
+      }
+
+      @Override
+      boolean refine() throws StatusException {
+        if (next < 0) {
+          Cancellation.check();
+        } else {
+          opener.open(next).ifPresent(merged::add);
+        }
+        next = nextCandidate(next + 1);
+        return hasMore();
+      }
+
+      @Override
+      boolean hasMore() {
+        raiseBound(keyAfterFiles(next));
+        return next < candidates.length;
+      }
+
+      @Override
+      boolean isLocated() {
+        return false;
+      }
     }
   }
 }

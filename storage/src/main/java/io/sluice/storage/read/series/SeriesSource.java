@@ -1,8 +1,7 @@
 package io.sluice.storage.read.series;
 
 import io.sluice.common.status.StatusException;
-import io.sluice.storage.tsfile.read.PageScan;
-import io.sluice.storage.tsfile.read.ToldPoints;
+import io.sluice.storage.rollup.Bucket;
 
 /**
  * One memtable's or file's points of one series, loaded piece by piece, each as late as possible.
@@ -10,7 +9,7 @@ import io.sluice.storage.tsfile.read.ToldPoints;
  * sources that it needs. Not thread-safe.
  */
 abstract class SeriesSource {
-  private final int rank;
+  private final long rank;
   private long bound;
   private KeyedPoints loaded;
 
@@ -18,12 +17,12 @@ abstract class SeriesSource {
    * @param rank of two points at one time, the one from the higher rank wins
    * @param bound a first lower bound
    */
-  SeriesSource(int rank, long bound) {
+  SeriesSource(long rank, long bound) {
     this.rank = rank;
     this.bound = bound;
   }
 
-  final int rank() {
+  final long rank() {
     return rank;
   }
 
@@ -56,11 +55,15 @@ abstract class SeriesSource {
   /** Reads just enough for a better bound, or for points; returns false when none is left. */
   abstract boolean refine() throws StatusException;
 
-  /** Lets each {@link #refine} overwrite the points that this source has provided before. */
-  void readThrough(PageScan scan) {}
+  /**
+   * Returns whether the bound comes from the series itself, and not from a whole file or memtable.
+   */
+  abstract boolean isLocated();
 
   /** Returns the first point if it is known without loading points, else null. */
-  abstract KeyedPoints peek();
+  KeyedPoints peek() {
+    return null;
+  }
 
   /**
    * Returns points that begin with the first one, or null if its key is above {@code lastKey}. The
@@ -77,10 +80,10 @@ abstract class SeriesSource {
   }
 
   /**
-   * Returns the statistics of the next chunk or page if all its points are visible and have the
-   * type of the series, else null. Only while not {@link #ready}.
+   * Returns the statistics of the next bucket, chunk or page if all its points are visible and have
+   * the type of the series, else null. Only while not {@link #ready}.
    */
-  ToldPoints statistics() {
+  Bucket statistics() {
     return null;
   }
 

@@ -1,5 +1,6 @@
 package io.sluice.storage.read.series;
 
+import io.sluice.storage.rollup.Bucket;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.tsfile.enums.TSDataType;
@@ -17,23 +18,43 @@ public enum Statistic {
   LAST,
   /** The smallest value; NaN only when there is no number. */
   LEAST,
-  GREATEST;
+  GREATEST,
+  /**
+   * The integral from the first point to the last in values times ticks, by the {@link StepRule}.
+   */
+  AREA,
+  /** The ticks that {@link #AREA} covers. */
+  COVERED,
+  /** The increase of a counter from its first finite value to its last, by the {@link StepRule}. */
+  INCREASE,
+  /** As DOUBLE; NaN if no value is finite. */
+  FIRST_FINITE,
+  LAST_FINITE;
+
+  /** Returns the detail that a bucket needs to provide this statistic. */
+  Bucket.Detail detail() {
+    return switch (this) {
+      case COUNT, FIRST_MS, LAST_MS -> Bucket.Detail.TIMES;
+      case FIRST, LAST -> Bucket.Detail.ENDS;
+      case LEAST, GREATEST -> Bucket.Detail.EXTREMES;
+      case SUM -> Bucket.Detail.SUM;
+      case AREA, COVERED, INCREASE, FIRST_FINITE, LAST_FINITE -> Bucket.Detail.STEPS;
+    };
+  }
 
   /** Whether it depends on times only. */
   public boolean ofTimes() {
     return this == COUNT || this == FIRST_MS || this == LAST_MS;
   }
 
-  /**
-   * Whether series of a type have this statistic: all have those of times, BOOLEAN also FIRST and
-   * LAST, numbers all.
-   */
+  /** Returns whether series of a type have this statistic. Booleans count as 0 and 1. */
   public boolean known(TSDataType series) {
-    return switch (this) {
-      case COUNT, FIRST_MS, LAST_MS -> true;
-      case FIRST, LAST -> !series.isBinary();
-      default -> !series.isBinary() && series != TSDataType.BOOLEAN;
-    };
+    return ofTimes() || !series.isBinary();
+  }
+
+  /** Returns whether the index of a TsFile provides this statistic, as every release does. */
+  public boolean isIndexed(TSDataType series) {
+    return IndexedStatistics.detailOf(series).includes(detail());
   }
 
   /**
@@ -42,7 +63,7 @@ public enum Statistic {
   public TSDataType type(TSDataType series) {
     return switch (this) {
       case COUNT, FIRST_MS, LAST_MS -> TSDataType.INT64;
-      case SUM -> TSDataType.DOUBLE;
+      case SUM, AREA, COVERED, INCREASE, FIRST_FINITE, LAST_FINITE -> TSDataType.DOUBLE;
       default -> series;
     };
   }

@@ -1,13 +1,13 @@
 package io.sluice.storage.read.series;
 
 import io.sluice.common.status.StatusException;
-import io.sluice.storage.tsfile.read.ToldPoints;
+import io.sluice.storage.rollup.Bucket;
 import java.util.List;
 import org.apache.tsfile.enums.TSDataType;
 
 /**
- * Summaries of one series by pane, in order. For a chunk or a page within one pane, its statistics
- * are used instead of its points. Not thread-safe.
+ * Summaries of one series by pane, in order. For a bucket, a chunk or a page within one pane, its
+ * statistics are used instead of its points. Not thread-safe.
  */
 public final class SummarizedSeries {
 
@@ -27,32 +27,37 @@ public final class SummarizedSeries {
 
   /** Prepares to summarize at most so many panes, none of which starts after {@code lastStart}. */
   public SummarizedSeries(
-      TSDataType type, Panes panes, List<Statistic> statistics, int panesMax, long lastStart) {
+      TSDataType type,
+      Panes panes,
+      List<Statistic> statistics,
+      StepRule rule,
+      int panesMax,
+      long lastStart) {
     this.type = type;
     this.panes = panes;
-    this.needs = Summary.Needs.of(statistics);
+    this.needs = Summary.Needs.of(type, statistics, rule);
     this.columns = new PaneColumns(type, statistics);
     this.panesMax = panesMax;
     this.lastStart = lastStart;
   }
 
-  /** Summarizes the result of {@link ScanSources#indexed}. To be called once. */
+  /** Summarizes the result of {@link ScanSources#summarized}. To be called once. */
   public PaneColumns read(MergedSeries series) throws StatusException {
     boolean more = true;
     while (more) {
-      ToldPoints told = series.nextStatistics(this::known);
-      KeyedPoints run = told == null ? series.nextRun() : null;
-      more = told == null ? run != null && add(run) : add(told);
+      Bucket bucket = series.nextStatistics(this::known);
+      KeyedPoints run = bucket == null ? series.nextRun() : null;
+      more = bucket == null ? run != null && add(run) : add(bucket);
     }
     closePane();
     return columns;
   }
 
-  private boolean add(ToldPoints told) {
-    if (!enterPaneOf(told.times().first())) {
+  private boolean add(Bucket bucket) {
+    if (!enterPaneOf(bucket.times().first())) {
       return false;
     }
-    pane.add(told);
+    pane.add(bucket);
     return true;
   }
 
@@ -88,9 +93,10 @@ public final class SummarizedSeries {
     }
   }
 
-  private boolean known(ToldPoints next) {
-    return next.times().last() <= panes.lastMs(next.times().first())
-        && (!needs.values() || Summary.complete(type, next))
-        && (!needs.sum() || Summary.exactSum(type, next));
+  private boolean known(Bucket next) {
+    long first = next.times().first();
+    return next.times().last()
+            <= (pane != null && first <= paneLast ? paneLast : panes.lastMs(first))
+        && needs.areMetBy(next);
   }
 }

@@ -1,9 +1,11 @@
 package io.sluice.storage.read.series;
 
-import io.sluice.storage.tsfile.read.ToldPoints;
+import io.sluice.common.time.TimeRange;
+import io.sluice.storage.rollup.Bucket;
+import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalLong;
 import org.apache.tsfile.enums.TSDataType;
-import org.apache.tsfile.file.metadata.statistics.Statistics;
 
 /**
  * Computes {@link Statistic}s of points that are added by ascending time. Values are kept as longs
@@ -25,89 +27,101 @@ final class Summary {
 
   private long greatest = Long.MIN_VALUE;
 
+  /** Null unless steps are needed. */
+  private final StepSums steps;
+
+  /** The lowest detail of the needs and of the buckets that were added. */
+  private Bucket.Detail detail;
+
   /** The work that the requested statistics need, besides counting the points. */
-  record Needs(boolean values, boolean sum, boolean least, boolean greatest) {
-    static Needs of(List<Statistic> statistics) {
+  record Needs(Bucket.Detail detail, boolean sum, boolean least, boolean greatest, StepRule rule) {
+    static Needs of(TSDataType type, List<Statistic> statistics, StepRule rule) {
       return new Needs(
-          !statistics.stream().allMatch(Statistic::ofTimes),
+          statistics.stream()
+              .filter(one -> one.known(type))
+              .map(Statistic::detail)
+              .max(Comparator.naturalOrder())
+              .orElse(Bucket.Detail.TIMES),
           statistics.contains(Statistic.SUM),
           statistics.contains(Statistic.LEAST),
-          statistics.contains(Statistic.GREATEST));
+          statistics.contains(Statistic.GREATEST),
+          rule);
+    }
+
+    boolean values() {
+      return detail != Bucket.Detail.TIMES;
+    }
+
+    boolean areMetBy(Bucket bucket) {
+      return bucket.detail().includes(detail)
+          && (detail != Bucket.Detail.STEPS || rule.canUse(bucket.steps()));
     }
   }
 
   Summary(TSDataType type, Needs needs) {
     this.type = type;
     this.needs = needs;
+    this.detail = needs.detail();
+    this.steps = detail == Bucket.Detail.STEPS ? new StepSums(needs.rule()) : null;
   }
 
   /**
-   * Whether statistics describe the values completely; if their sum is NaN, the extremes are
-   * missing.
+   * Adds the points of a bucket. If it does not meet the needs, only {@link #toBucket} stays valid.
    */
-  static boolean complete(TSDataType type, ToldPoints told) {
-    return switch (type) {
-      case FLOAT, DOUBLE ->
-          told.type() == type && !Double.isNaN(told.statistics().getSumDoubleValue());
-      default -> told.type() == type;
-    };
-  }
-
-  /** Whether the sum in statistics is exact. Files store the sum of INT64 values as a double. */
-  static boolean exactSum(TSDataType type, ToldPoints told) {
-    if (type != TSDataType.INT64) {
-      return true;
+  void add(Bucket bucket) {
+    detail = detail.atMost(bucket.detail());
+    ends(converted(bucket.first()), converted(bucket.last()));
+    if (!Double.isNaN(Bucket.number(type, bucket.least()))) {
+      least = Math.min(least, converted(bucket.least()));
+      greatest = Math.max(greatest, converted(bucket.greatest()));
     }
-    double least = ((Long) told.statistics().getMinValue()).doubleValue();
-    double greatest = ((Long) told.statistics().getMaxValue()).doubleValue();
-    return Math.max(-least, greatest) * told.count() < 0x1p53;
-  }
-
-  /** Takes in points whose statistics are {@link #complete}, if values count. */
-  void add(ToldPoints told) {
-    if (needs.values()) {
-      addValues(told.statistics());
+    if (Bucket.isFloating(type)) {
+      sum += Double.longBitsToDouble(bucket.sum());
+    } else {
+      integerSum.add(bucket.sum());
     }
-    span(told.times().first(), told.times().last(), told.count());
-  }
-
-  private void addValues(Statistics<?> chunk) {
-    boolean earliest = count == 0;
-    switch (type) {
-      case INT32, DATE -> {
-        integerSum.add(chunk.getSumLongValue());
-        addValues(earliest, chunk, value -> ((Integer) value).longValue());
-      }
-      case INT64, TIMESTAMP -> {
-        integerSum.add((long) chunk.getSumDoubleValue());
-        addValues(earliest, chunk, value -> (Long) value);
-      }
-      case FLOAT, DOUBLE -> {
-        sum += chunk.getSumDoubleValue();
-        addValues(earliest, chunk, value -> ordered(((Number) value).doubleValue()));
-      }
-      case BOOLEAN -> {
-        first = earliest ? number((Boolean) chunk.getFirstValue()) : first;
-        last = number((Boolean) chunk.getLastValue());
-      }
-      default -> {
-        // For texts the file has only the number and the times.
-      }
+    if (detail == Bucket.Detail.STEPS) {
+      steps.add(type, bucket);
     }
+    span(bucket.times().first(), bucket.times().last(), bucket.count());
   }
 
-  private interface Ordered {
-    long of(Object value);
+  /** Returns the statistics of a summary whose needs include all of them. */
+  Bucket toBucket() {
+    OptionalLong total =
+        Bucket.isFloating(type)
+            ? OptionalLong.of(Double.doubleToLongBits(sum))
+            : integerSum.toLong();
+    boolean finiteEnds =
+        Double.isFinite(Bucket.number(type, converted(first)))
+            && Double.isFinite(Bucket.number(type, converted(last)));
+    Bucket.Detail valid =
+        detail.atMost(
+            total.isEmpty()
+                ? Bucket.Detail.EXTREMES
+                : finiteEnds ? Bucket.Detail.STEPS : Bucket.Detail.SUM);
+    return new Bucket(
+        valid,
+        new TimeRange(firstMs, lastMs),
+        count,
+        converted(first),
+        converted(last),
+        converted(extreme(least)),
+        converted(extreme(greatest)),
+        total.orElse(0),
+        valid == Bucket.Detail.STEPS ? steps.toSteps() : null);
   }
 
-  private void addValues(boolean earliest, Statistics<?> chunk, Ordered ordered) {
-    first = earliest ? ordered.of(chunk.getFirstValue()) : first;
-    last = ordered.of(chunk.getLastValue());
-    least = Math.min(least, ordered.of(chunk.getMinValue()));
-    greatest = Math.max(greatest, ordered.of(chunk.getMaxValue()));
+  /** Converts a value of a bucket to the form of this class, or back. */
+  private long converted(long value) {
+    return Bucket.isFloating(type) ? turned(value) : value;
   }
 
-  private void span(long fromMs, long toMs, int points) {
+  private long extreme(long value) {
+    return least > greatest ? ordered(Double.NaN) : value;
+  }
+
+  private void span(long fromMs, long toMs, long points) {
     firstMs = count == 0 ? fromMs : firstMs;
     lastMs = toMs;
     count += points;
@@ -134,6 +148,9 @@ final class Summary {
     if (needs.greatest()) {
       include(values, ValueLoops.extreme(values, from, to, /* least= */ false));
     }
+    if (steps != null) {
+      steps.add(points);
+    }
     ends(ordered(values, from), ordered(values, to - 1));
   }
 
@@ -146,6 +163,8 @@ final class Summary {
       ValueLoops.sum(integerSum, longs, from, to);
     } else if (values instanceof int[] ints) {
       integerSum.add(ValueLoops.sum(ints, from, to));
+    } else if (values instanceof boolean[] booleans) {
+      integerSum.add(ValueLoops.sum(booleans, from, to));
     }
   }
 
@@ -198,8 +217,9 @@ final class Summary {
           case SUM -> ordered(sum + integerSum.toDouble());
           case FIRST -> first;
           case LAST -> last;
-          case LEAST -> least > greatest ? ordered(Double.NaN) : least;
-          case GREATEST -> least > greatest ? ordered(Double.NaN) : greatest;
+          case LEAST -> extreme(least);
+          case GREATEST -> extreme(greatest);
+          default -> ordered(steps.get(statistic));
         };
     if (column instanceof long[] longs) {
       longs[row] = value;

@@ -28,6 +28,14 @@ final class ValueLoops {
     return sum;
   }
 
+  static long sum(boolean[] values, int from, int to) {
+    long sum = 0;
+    for (int i = from; i < to; i++) {
+      sum += values[i] ? 1 : 0;
+    }
+    return sum;
+  }
+
   static void sum(IntegerSum sum, long[] values, int from, int to) {
     for (int i = from; i < to; i++) {
       sum.add(values[i]);
@@ -43,6 +51,12 @@ final class ValueLoops {
       return greatest(doubles, from, to, least ? -1 : 1);
     } else if (values instanceof float[] floats) {
       return greatest(floats, from, to, least ? -1 : 1);
+    } else if (values instanceof boolean[] booleans) {
+      int position = from;
+      while (position < to - 1 && booleans[position] == least) {
+        position++;
+      }
+      return position;
     }
     // The complement reverses the order of integers, and cannot overflow.
     int flip = least ? -1 : 0;

@@ -15,6 +15,7 @@ import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.image.WritePart;
 import io.sluice.storage.region.memtable.WrittenPoints;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -22,6 +23,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -471,7 +473,7 @@ final class RegionMemory {
    *
    * @param files taken before this call; the view releases it
    */
-  RegionView view(FilePins.Pin files) {
+  RegionView view(Path directory, FilePins.Pin files) {
     synchronized (lock) {
       List<RegionView.Memory> tables = new ArrayList<>(sealing.size() + 1);
       for (SealedRange range : sealing) {
@@ -482,7 +484,7 @@ final class RegionMemory {
       for (RangeRows.RouteRows rows : open.routes()) {
         tables.add(points(rows, Long.MAX_VALUE, image.index()));
       }
-      return new StoreView(image, List.copyOf(tables), files);
+      return new StoreView(Optional.of(directory), image, List.copyOf(tables), files);
     }
   }
 

@@ -330,7 +330,7 @@ public final class RegionStore implements AutoCloseable {
 
   /** Returns a view of the files in a manifest. It does not keep them from being removed. */
   public static RegionView viewOf(RegionImage image) {
-    return new StoreView(image, List.of(), new FilePins().pin());
+    return new StoreView(Optional.empty(), image, List.of(), new FilePins().pin());
   }
 
   /** Whether everything that was applied is durable. */
@@ -339,7 +339,7 @@ public final class RegionStore implements AutoCloseable {
   }
 
   public RegionView view() {
-    return memory.view(disk.pins().pin());
+    return memory.view(folder().root(), disk.pins().pin());
   }
 
   /** The region as of the last applied entry. */

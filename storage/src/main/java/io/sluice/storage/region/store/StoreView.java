@@ -13,11 +13,13 @@ import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.memtable.MemTable;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
 /** An image and its memtables, taken at one moment. */
 final class StoreView implements RegionView {
+  private final Optional<Path> directory;
   private final RegionImage image;
   private final List<Memory> memory;
   private final FilePins.Pin pin;
@@ -26,7 +28,8 @@ final class StoreView implements RegionView {
   /**
    * @param pin taken before the image; {@link #close} closes it
    */
-  StoreView(RegionImage image, List<Memory> memory, FilePins.Pin pin) {
+  StoreView(Optional<Path> directory, RegionImage image, List<Memory> memory, FilePins.Pin pin) {
+    this.directory = directory;
     this.image = image;
     this.memory = memory;
     this.pin = pin;
@@ -85,6 +88,11 @@ final class StoreView implements RegionView {
   @Override
   public Optional<SeriesInfo> series(SeriesKey key) {
     return image.series(key);
+  }
+
+  @Override
+  public Optional<Path> directory() {
+    return directory;
   }
 
   @Override

@@ -9,7 +9,6 @@ import java.io.UncheckedIOException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -169,13 +168,7 @@ final class OpenFiles implements AutoCloseable {
       }
       synchronized (file) {
         if (!readable && !new Verified(key, true).equals(verified.getIfPresent(key.path()))) {
-          Optional<BlockChecksums> blocks = BlockChecksums.read(key);
-          if (blocks.isPresent()) {
-            file.verifyReads(key, blocks.get());
-          } else {
-            file.check(key);
-          }
-          verified.put(key.path(), new Verified(key, blocks.isEmpty()));
+          verified.put(key.path(), new Verified(key, file.verifyReads(key)));
         }
         readable = true;
       }

@@ -148,13 +148,21 @@ public final class OpenTsFile implements FileBytes, AutoCloseable {
   }
 
   /**
-   * Verifies the length now, and the bytes of all later reads when they are read.
+   * Ensures that all later reads get verified bytes: block by block if the file has checksums for
+   * them, and otherwise by verifying the whole file now.
    *
-   * @throws CorruptFileException if the length is not that of the key
+   * @return whether the whole file has been verified
+   * @throws CorruptFileException if it is not the file that the key describes
    */
-  void verifyReads(FileKey key, BlockChecksums checksums) throws CorruptFileException {
-    checkLength(key);
-    blocks = new BlockVerifier(path, channel, lengthBytes, checksums);
+  public boolean verifyReads(FileKey key) throws IOException {
+    Optional<BlockChecksums> checksums = BlockChecksums.read(key);
+    if (checksums.isPresent()) {
+      checkLength(key);
+      blocks = new BlockVerifier(path, channel, lengthBytes, checksums.get());
+    } else {
+      check(key);
+    }
+    return checksums.isEmpty();
   }
 
   /** Must precede each read from the channel whose bytes are interpreted. */

@@ -40,6 +40,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -266,7 +267,7 @@ class FileMergesTest {
   /** The region with one file of it only. */
   private RegionView oneFile(SealedFile file) {
     var image = store.image().withFiles(List.of(file));
-    return new StoreView(image, List.of(), new FilePins().pin());
+    return new StoreView(Optional.empty(), image, List.of(), new FilePins().pin());
   }
 
   @ParameterizedTest

@@ -224,7 +224,7 @@ class BlockChecksumsTest {
     assertThat(folder.resolve("zeros.tsfile.crc"))
         .hasBinaryContent(Arrays.copyOf(expected.array(), expected.position()));
     try (OpenTsFile open = OpenTsFile.open(file)) {
-      open.verifyReads(zeros, BlockChecksums.read(zeros).orElseThrow());
+      assertThat(open.verifyReads(zeros)).as("verified as a whole").isFalse();
       assertThat(open.read(length - 100_000, 100_000).array()).containsOnly(0);
     }
   }

@@ -73,6 +73,7 @@ import java.util.UUID;
 abstract class RegionCalls implements DataNodeService.Iface, AutoCloseable {
   private final RegionRoutes.Local local;
   private final OpenScans scans;
+  private final CancelledReads cancelled = new CancelledReads();
   private final PeerFeeding feeding;
   private final StagedChunks stagedChunks = new StagedChunks();
 
@@ -145,19 +146,27 @@ abstract class RegionCalls implements DataNodeService.Iface, AutoCloseable {
         "Scan",
         () -> {
           ScanRequest request = ScanMessages.fromWire(req);
-          return scans.open(replica(req.getRegion()).scan(request), request);
+          return cancelled
+              .of(req.getReadId())
+              .run(() -> scans.open(replica(req.getRegion()).scan(request), request));
         },
         ScanResp::new);
   }
 
   @Override
   public ScanResp nextBlock(long scanId) {
-    return answer("Scan", () -> scans.next(scanId), ScanResp::new);
+    return answer("Scan", () -> cancelled.of(scanId).run(() -> scans.next(scanId)), ScanResp::new);
   }
 
   @Override
   public Status closeScan(long scanId) {
     scans.close(scanId);
+    return RegionMessages.OK;
+  }
+
+  @Override
+  public Status cancelRead(long id) {
+    cancelled.add(id);
     return RegionMessages.OK;
   }
 
@@ -173,7 +182,11 @@ abstract class RegionCalls implements DataNodeService.Iface, AutoCloseable {
   public ScanResp summarize(SummaryReq req) {
     return answer(
         "Summarize",
-        () -> SummaryRequest.toWire(ask(req.getScan().getRegion(), SummaryRequest.fromWire(req))),
+        () ->
+            SummaryRequest.toWire(
+                cancelled
+                    .of(req.getScan().getReadId())
+                    .run(() -> ask(req.getScan().getRegion(), SummaryRequest.fromWire(req)))),
         ScanResp::new);
   }
 

@@ -56,9 +56,7 @@ public record ManagementStatements(
     } else if (statement instanceof ManagementStatement.Inspect inspect) {
       return direct(inspect.senders(), "", List.of(inspection(inspect, user)));
     } else if (statement instanceof ManagementStatement.Compare compare) {
-      Directive.Kind kind = compare.repair() ? Directive.Kind.REPAIR : Directive.Kind.VERIFY;
-      return direct(
-          compare.senders(), "", List.of(new Directive.Request(0, user, kind, PipeSelection.ALL)));
+      return compare(compare, user);
     } else if (statement instanceof ManagementStatement.Fetch fetch) {
       var request =
           new Directive.Request(
@@ -75,6 +73,20 @@ public record ManagementStatements(
       return new StatementResult.Done();
     }
     return show(statement, new ManagementRows(zone, clock.nowMs()));
+  }
+
+  private StatementResult compare(ManagementStatement.Compare compare, String user)
+      throws StatusException {
+    var request =
+        new Directive.Request(
+            0,
+            user,
+            compare.repair() ? Directive.Kind.REPAIR : Directive.Kind.VERIFY,
+            new PipeSelection(PipeSelection.ALL.patterns(), compare.times()));
+    if (request.isRangedComparison()) {
+      regions.features().require(Feature.RANGED_COMPARISONS);
+    }
+    return direct(compare.senders(), "", List.of(request));
   }
 
   private StatementResult show(ManagementStatement statement, ManagementRows rows)

@@ -115,7 +115,11 @@ public final class DirectedPipes {
     if (request.kind() != Directive.Kind.FETCH) {
       verification.awaitConnected(pipe.getName());
       return verification
-          .compare(pipe.getName(), request.kind() == Directive.Kind.REPAIR, progress)
+          .compare(
+              pipe.getName(),
+              request.kind() == Directive.Kind.REPAIR,
+              request.selection().times(),
+              progress)
           .outcome(request);
     }
 

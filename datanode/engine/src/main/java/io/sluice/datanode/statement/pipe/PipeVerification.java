@@ -88,11 +88,7 @@ public final class PipeVerification {
     ResultTable corrupt = table();
     for (PipeDetail detail : regions(pipe)) {
       for (CorruptFileRepair.Outcome outcome :
-          on(
-              pipe,
-              detail,
-              task,
-              verifier.corruptFileRepair(force, pipe.getPipe().isSyncDeletions())::repair)) {
+          on(pipe, detail, task, corruptFileRepair(pipe, force, TimeRange.ALL))) {
         corrupt.row(corruptRow(detail, outcome, regions.timeBase(zone)));
       }
     }
@@ -123,25 +119,23 @@ public final class PipeVerification {
    * @param repair whether to first repair the receiver's corrupt files or, if it has none, to send
    *     what differs
    */
-  ComparisonSummary compare(String name, boolean repair, TaskProgress task) throws StatusException {
+  ComparisonSummary compare(String name, boolean repair, TimeRange times, TaskProgress task)
+      throws StatusException {
     // Only the last region's answer for a file is final.
     Map<CorruptFile, Repaired> corrupt = new LinkedHashMap<>();
     if (repair) {
-      reports(
-              name,
-              task,
-              verifier.corruptFileRepair(false, running(name).getPipe().isSyncDeletions())::repair)
+      reports(name, task, corruptFileRepair(running(name), false, times))
           .values()
           .forEach(outcomes -> outcomes.forEach(one -> corrupt.put(one.file(), one.repaired())));
     }
     List<RegionReport> repaired =
         repair && corrupt.isEmpty()
-            ? List.copyOf(reports(name, task, ownRows(name, verifier::repair)).values())
+            ? List.copyOf(reports(name, task, ownRows(name, times, verifier::repair)).values())
             : List.of();
     return new ComparisonSummary(
         List.copyOf(corrupt.values()),
         repaired,
-        List.copyOf(reports(name, task, ownRows(name, verifier::verify)).values()),
+        List.copyOf(reports(name, task, ownRows(name, times, verifier::verify)).values()),
         regions.precision());
   }
 
@@ -149,12 +143,20 @@ public final class PipeVerification {
    * Omits the history of a replaced box. If the pipe sends deletions, an old extra row may be one
    * that it has failed to delete.
    */
-  private Work<RegionReport> ownRows(String name, Work<RegionReport> work) throws StatusException {
+  private Work<RegionReport> ownRows(String name, TimeRange times, Work<RegionReport> work)
+      throws StatusException {
     PipeInfo info = running(name).getPipe();
-    long created = regions.precision().fromMs(info.getCreatedAtMs());
-    return info.isSyncDeletions()
-        ? work
-        : (pipe, region, database) -> work.on(pipe.inheriting(created), region, database);
+    long inheritedBefore =
+        info.isSyncDeletions() ? Long.MIN_VALUE : regions.precision().fromMs(info.getCreatedAtMs());
+    return (pipe, region, database) ->
+        work.on(pipe.within(times).inheriting(inheritedBefore), region, database);
+  }
+
+  private Work<List<CorruptFileRepair.Outcome>> corruptFileRepair(
+      PipeDetailsResp details, boolean force, TimeRange times) {
+    CorruptFileRepair files =
+        verifier.corruptFileRepair(force, details.getPipe().isSyncDeletions());
+    return (pipe, region, database) -> files.repair(pipe.within(times), region, database);
   }
 
   private static Object[] corruptRow(

@@ -3,6 +3,7 @@ package io.sluice.datanode.statement.running;
 import io.sluice.common.memory.HeapBudget;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.thread.Cancellation;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.routing.ParallelCalls;
 import java.util.Optional;
@@ -43,7 +44,23 @@ public final class QueryLimit {
    * @param atMs on {@code clock}; Long.MAX_VALUE for never
    */
   private record End(
-      RunningQuery query, MonotonicClock clock, long atMs, HeapBudget.Lease listings) {}
+      RunningQuery query, MonotonicClock clock, long atMs, HeapBudget.Lease listings) {
+    /** Statements that are not listed as queries, such as writes, are never cancelled. */
+    Optional<StatusException> reason() {
+      if (query.listing() == null) {
+        return Optional.empty();
+      }
+      return query
+          .killed()
+          .or(
+              () ->
+                  atMs < Long.MAX_VALUE && clock.nowMs() > atMs
+                      ? Optional.of(
+                          new StatusException(
+                              StatusCode.QUERY_TIMEOUT, "Query execution is time out"))
+                      : Optional.empty());
+    }
+  }
 
   /** The work of a call. */
   @FunctionalInterface
@@ -66,8 +83,9 @@ public final class QueryLimit {
       atMs = nowMs + Math.min(leftMs, Long.MAX_VALUE - nowMs);
     }
     try (HeapBudget.Lease lease = listings.lease()) {
-      ends.set(new End(query, clock, atMs, lease));
-      return work.run();
+      var end = new End(query, clock, atMs, lease);
+      ends.set(end);
+      return new Cancellation(end::reason).run(work::run);
     } finally {
       ends.remove();
     }
@@ -76,11 +94,12 @@ public final class QueryLimit {
   /** Returns a call that has the limits of this thread's call, on whichever thread it runs. */
   <A, B> ParallelCalls.Call<A, B> carried(ParallelCalls.Call<A, B> call) {
     End end = ends.get();
+    Cancellation cancellation = Cancellation.current();
     return one -> {
       End before = ends.get();
       ends.set(end);
       try {
-        return call.of(one);
+        return cancellation.run(() -> call.of(one));
       } finally {
         ends.set(before);
       }
@@ -98,8 +117,6 @@ public final class QueryLimit {
       return;
     }
     end.query().reads();
-    if (end.atMs() < Long.MAX_VALUE && end.clock().nowMs() > end.atMs()) {
-      throw new StatusException(StatusCode.QUERY_TIMEOUT, "Query execution is time out");
-    }
+    Cancellation.check();
   }
 }

@@ -3,6 +3,7 @@ package io.sluice.datanode.statement.running;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -69,11 +70,19 @@ public final class RunningQuery {
 
   void check() throws StatusException {
     if (killed) {
-      throw new StatusException(StatusCode.QUERY_WAS_KILLED, "Query was killed by others");
+      throw killed().orElseThrow();
     }
   }
 
-  /** Ends the query at its next block of rows. */
+  /** Returns the error of a query that has been killed. */
+  Optional<StatusException> killed() {
+    return killed
+        ? Optional.of(
+            new StatusException(StatusCode.QUERY_WAS_KILLED, "Query was killed by others"))
+        : Optional.empty();
+  }
+
+  /** Ends the query at its next file or block of rows. */
   public void kill() {
     killed = true;
   }

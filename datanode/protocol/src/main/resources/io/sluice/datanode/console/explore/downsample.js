@@ -2,7 +2,7 @@
  * @file Reads a series at the resolution of a chart.
  *
  * The server divides the interval into buckets and returns the smallest and the largest value of each, so a
- * spike of a single point remains visible. It takes these from the statistics of files and pages where it can.
+ * spike of a single point remains visible. It takes these from rollups and the statistics of pages where it can.
  */
 import { execute } from "../app/api.js";
 import { quoteSuffix } from "../sql/quote.js";
@@ -14,6 +14,18 @@ import { durationText, fromMs, toMs } from "../sql/timestamps.js";
  */
 
 const BUCKETS = 1000n;
+
+/** The widths of the server's rollups in milliseconds, in descending order. */
+const ROLLUP_WIDTHS = [86_400_000, 3_600_000, 900_000];
+
+/**
+ * Rounds a long step up to a multiple of a rollup's width, so that the server reads no points.
+ * @param {bigint} step
+ */
+function aligned(step) {
+  const width = ROLLUP_WIDTHS.map(fromMs).find((ticks) => 2n * step > ticks) ?? 1n;
+  return ((step + width - 1n) / width) * width;
+}
 
 /**
  * Returns the buckets that have points. A bucket's time, in milliseconds, and its timestamp are those of its first point.
@@ -27,7 +39,7 @@ export async function loadBuckets(path, type, { from, to }, signal) {
   const series = quoteSuffix(path);
   const value = type === "BOOLEAN" ? `cast(${series} AS INT32)` : series;
   const first = fromMs(from);
-  const step = (fromMs(to) - first + BUCKETS - 1n) / BUCKETS || 1n;
+  const step = aligned((fromMs(to) - first + BUCKETS - 1n) / BUCKETS || 1n);
   // Buckets keep their boundaries while a live interval moves, so that the line does not flicker.
   const start = first - (((first % step) + step) % step);
   const { rows } = await execute(

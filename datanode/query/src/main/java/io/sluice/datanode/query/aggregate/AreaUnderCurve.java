@@ -4,6 +4,8 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.aggregate.PointLookup.Point;
 import io.sluice.datanode.query.expression.Order;
+import io.sluice.storage.read.series.Statistic;
+import java.util.List;
 import java.util.Objects;
 import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.block.column.ColumnBuilder;
@@ -13,6 +15,18 @@ import org.apache.tsfile.block.column.ColumnBuilder;
  * defined. Rows must be added, and accumulators merged, in ascending order of time.
  */
 final class AreaUnderCurve implements Accumulator {
+  /**
+   * The arguments of a row that stands for several points. Only steps can be computed from them.
+   */
+  static final List<Statistic> STATISTICS =
+      List.of(
+          Statistic.FIRST,
+          Statistic.FIRST_MS,
+          Statistic.LAST,
+          Statistic.LAST_MS,
+          Statistic.AREA,
+          Statistic.COVERED);
+
   private final Options options;
   private final AdjacentPoints adjacent;
 
@@ -47,14 +61,22 @@ final class AreaUnderCurve implements Accumulator {
   public void add(Column times, Column[] arguments, int from, int to) {
     Point before = last;
     for (int row = from; row < to; row++) {
-      if (!arguments[0].isNull(row)) {
+      if (arguments[0].isNull(row)) {
+        continue;
+      }
+      if (arguments.length == 1) {
         Point point = Point.of(times, arguments[0], row);
         append(point, adjacent.latest());
         last = point;
+      } else {
+        append(Point.of(arguments[1], arguments[0], row), adjacent.latest());
+        last = Point.of(arguments[3], arguments[2], row);
+        area += arguments[4].getDouble(row);
+        coveredMs += arguments[5].getDouble(row);
       }
     }
     if (!Objects.equals(last, before)) {
-      adjacent.added(last, times, arguments[0], to);
+      adjacent.added(last, times, arguments[0], options.linear() ? to : times.getPositionCount());
     }
   }
 

@@ -3,6 +3,8 @@ package io.sluice.datanode.query.aggregate;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.aggregate.PointLookup.Point;
+import io.sluice.storage.read.series.Statistic;
+import io.sluice.storage.read.series.StepRule;
 import java.util.List;
 import java.util.Optional;
 import org.apache.tsfile.block.column.Column;
@@ -14,6 +16,10 @@ import org.apache.tsfile.enums.TSDataType;
  * added, and accumulators merged, in ascending order of time.
  */
 final class CounterIncrease implements Accumulator {
+  /** The arguments of a row that stands for several points. */
+  private static final List<Statistic> STATISTICS =
+      List.of(Statistic.FIRST_FINITE, Statistic.LAST_FINITE, Statistic.INCREASE);
+
   static final AggregateFunction FUNCTION =
       new AggregateFunction() {
         @Override
@@ -32,7 +38,7 @@ final class CounterIncrease implements Accumulator {
             throws StatusException {
           Arguments.require(1, types, attributes);
           Arguments.requireNumber(types.get(0), attributes);
-          Counter counter = Counter.of(attributes);
+          StepRule counter = ruleOf(attributes);
           if (lookup == null) {
             throw attributes.refusal(
                 "is not allowed if its argument or the WHERE clause contains a function of several rows or a user-defined function");
@@ -42,11 +48,12 @@ final class CounterIncrease implements Accumulator {
               TSDataType.DOUBLE,
               () -> new CounterIncrease(counter, adjacent),
               true,
-              Optional.of(Reach.ofDifference(lookup.finite())));
+              Optional.of(Reach.ofDifference(lookup.finite())),
+              Optional.of(new Aggregation.Steps(STATISTICS, counter)));
         }
       };
 
-  private final Counter counter;
+  private final StepRule counter;
   private final AdjacentPoints adjacent;
 
   /** Both are null until a point is added. */
@@ -60,34 +67,20 @@ final class CounterIncrease implements Accumulator {
   private boolean hasPoints;
   private double increase;
 
-  /**
-   * The behavior of a counter.
-   *
-   * @param wrapsAt the number of its values, or 0 if it never overflows
-   * @param tolerance the largest decrease that is noise
-   */
-  private record Counter(double wrapsAt, double tolerance) {
-    static Counter of(Attributes attributes) throws StatusException {
-      attributes.requireOnly(List.of("wrapsAt", "tolerance"));
-      var counter = new Counter(attributes.number("wrapsAt", 0), attributes.number("tolerance", 0));
-      if (!(counter.wrapsAt >= 0 && counter.tolerance >= 0)) {
-        throw attributes.refusal(
-            "takes numbers that are not negative as 'wrapsAt' and 'tolerance'");
-      }
-      return counter;
+  private static StepRule ruleOf(Attributes attributes) throws StatusException {
+    attributes.requireOnly(List.of("wrapsAt", "tolerance"));
+    var rule =
+        new StepRule(
+            StepRule.PLAIN.holdMax(),
+            attributes.number("wrapsAt", 0),
+            attributes.number("tolerance", 0));
+    if (!(rule.wrapsAt() >= 0 && rule.tolerance() >= 0)) {
+      throw attributes.refusal("takes numbers that are not negative as 'wrapsAt' and 'tolerance'");
     }
-
-    double step(Point from, Point to) {
-      double difference = to.value() - from.value();
-      if (difference >= -tolerance) {
-        return difference;
-      }
-      boolean overflowed = -difference > wrapsAt / 2 && -difference <= wrapsAt;
-      return overflowed ? difference + wrapsAt : Math.max(0, to.value());
-    }
+    return rule;
   }
 
-  private CounterIncrease(Counter counter, AdjacentPoints adjacent) {
+  private CounterIncrease(StepRule counter, AdjacentPoints adjacent) {
     this.counter = counter;
     this.adjacent = adjacent;
   }
@@ -100,6 +93,10 @@ final class CounterIncrease implements Accumulator {
         Point point = Point.of(times, values, row);
         append(point, adjacent.latest());
         last = point;
+        if (arguments.length > 1) {
+          last = Point.of(times, arguments[1], row);
+          increase += arguments[2].getDouble(row);
+        }
       }
     }
     if (last != null) {
@@ -123,7 +120,7 @@ final class CounterIncrease implements Accumulator {
       previous = itsPrevious;
       hasPoints = true;
     } else {
-      increase += counter.step(last, point);
+      increase += counter.increase(last.value(), point.value());
     }
   }
 
@@ -137,7 +134,7 @@ final class CounterIncrease implements Accumulator {
   public void bound(TimeRange window, boolean endIncluded) throws StatusException {
     if (first != null) {
       Point before = previous == null ? adjacent.beforeFirst(window) : previous;
-      increase += before == null ? 0 : counter.step(before, first);
+      increase += before == null ? 0 : counter.increase(before.value(), first.value());
     }
   }
 

@@ -6,6 +6,7 @@ import io.sluice.common.time.TimeSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.block.column.ColumnBuilder;
@@ -52,7 +53,11 @@ public final class SeparatePeriods implements Accumulator {
     }
     var shared = new Shared(periods, factory, total, new HashMap<>());
     return new Aggregation(
-        total.type(), () -> new SeparatePeriods(shared), /* ofNeighbours= */ true, total.reach());
+        total.type(),
+        () -> new SeparatePeriods(shared),
+        /* ofNeighbours= */ true,
+        total.reach(),
+        Optional.empty());
   }
 
   private Accumulator in(int period) throws StatusException {

@@ -2,6 +2,7 @@ package io.sluice.datanode.query.aggregate;
 
 import io.sluice.common.status.StatusException;
 import io.sluice.sql.time.DurationText;
+import io.sluice.storage.read.series.StepRule;
 import java.util.List;
 import java.util.Optional;
 import org.apache.tsfile.enums.TSDataType;
@@ -58,7 +59,15 @@ final class TimeWeighted implements AggregateFunction {
             : Optional.of(
                 new Reach(linear ? Reach.Shape.LINE : Reach.Shape.STEP, lookup, gapMsMax));
     return new Aggregation(
-        TSDataType.DOUBLE, () -> new AreaUnderCurve(options, adjacent), true, reach);
+        TSDataType.DOUBLE,
+        () -> new AreaUnderCurve(options, adjacent),
+        true,
+        reach,
+        linear
+            ? Optional.empty()
+            : Optional.of(
+                new Aggregation.Steps(
+                    AreaUnderCurve.STATISTICS, new StepRule((double) gapMsMax, 0, 0))));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.sluice.datanode.query.operator;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.thread.Cancellation;
 import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
@@ -123,6 +124,7 @@ public final class RowsByTime extends RowsOver {
     if (!windows.hasNext()) {
       return null;
     }
+    Cancellation.check();
     TsBlockBuilder answer = groups.answer(BLOCK_ROWS);
     while (windows.hasNext() && answer.getPositionCount() < BLOCK_ROWS) {
       TimeWindow window = windows.next();

@@ -13,6 +13,7 @@ import io.sluice.storage.read.ScanRequest;
 import io.sluice.storage.read.SummaryScan;
 import io.sluice.storage.read.series.Panes;
 import io.sluice.storage.read.series.Statistic;
+import io.sluice.storage.read.series.StepRule;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -156,6 +157,11 @@ public final class ScanPlan {
   /** The statistics of each series pane by pane: those of the series in place 0 come first. */
   public RowBlocks summarize(TimeRange times, Panes panes, List<Statistic> statistics)
       throws StatusException {
+    return summarize(times, panes, statistics, StepRule.PLAIN);
+  }
+
+  RowBlocks summarize(TimeRange times, Panes panes, List<Statistic> statistics, StepRule steps)
+      throws StatusException {
     int width = statistics.size();
     List<MergedRows.Input> inputs = new ArrayList<>();
     List<Part> slices = new ArrayList<>();
@@ -171,7 +177,7 @@ public final class ScanPlan {
           targets.add(place * width + i);
         }
       }
-      SummaryScan summaries = new SummaryScan(scan, panes, statistics, types.size());
+      SummaryScan summaries = new SummaryScan(scan, panes, statistics, steps, types.size());
       inputs.add(new MergedRows.Input(new RegionSummaries(part.region, summaries), targets));
     }
     ReadOptions blocks = panes.equals(Panes.ONE) ? ONE_ROW : ReadOptions.DEFAULT;

@@ -1,5 +1,6 @@
 package io.sluice.datanode.query.plan;
 
+import io.sluice.common.feature.Feature;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.TimeRange;
@@ -42,6 +43,11 @@ final class Scans {
 
   Profile profile() {
     return wanted.profile();
+  }
+
+  /** Returns whether every node computes the statistics that the indexes of TsFiles lack. */
+  boolean hasAllStatistics() {
+    return regions.features().supports(Feature.STEP_STATISTICS);
   }
 
   Scan scan() {

@@ -1,0 +1,53 @@
+package io.sluice.storage.read;
+
+import io.sluice.storage.read.series.Statistic;
+import io.sluice.storage.read.series.StepRule;
+import java.util.Comparator;
+import java.util.NavigableMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Computes statistics from all points in the plainest way. */
+public final class StatisticsModel {
+  private StatisticsModel() {}
+
+  private static double number(Object value) {
+    return value instanceof Number number
+        ? number.doubleValue()
+        : Boolean.TRUE.equals(value) ? 1 : 0;
+  }
+
+  public static Object of(Statistic statistic, NavigableMap<Long, Object> points, StepRule rule) {
+    Object first = points.firstEntry().getValue();
+    double[] finite =
+        points.values().stream()
+            .mapToDouble(StatisticsModel::number)
+            .filter(Double::isFinite)
+            .toArray();
+    Stream<Object> numbers = points.values().stream().filter(value -> !Double.isNaN(number(value)));
+    return switch (statistic) {
+      case COUNT -> (long) points.size();
+      case FIRST_MS -> points.firstKey();
+      case LAST_MS -> points.lastKey();
+      case FIRST -> first;
+      case LAST -> points.lastEntry().getValue();
+      case LEAST -> numbers.min(Comparator.comparingDouble(StatisticsModel::number)).orElse(first);
+      case GREATEST ->
+          numbers.max(Comparator.comparingDouble(StatisticsModel::number)).orElse(first);
+      case SUM -> points.values().stream().mapToDouble(StatisticsModel::number).sum();
+      case AREA, COVERED ->
+          points.headMap(points.lastKey()).keySet().stream()
+              .mapToDouble(
+                  time ->
+                      (statistic == Statistic.AREA ? number(points.get(time)) : 1)
+                          * Math.min(rule.holdMax(), (double) (points.higherKey(time) - time)))
+              .sum();
+      case INCREASE ->
+          IntStream.range(1, finite.length)
+              .mapToDouble(i -> rule.increase(finite[i - 1], finite[i]))
+              .sum();
+      case FIRST_FINITE -> finite.length == 0 ? Double.NaN : finite[0];
+      case LAST_FINITE -> finite.length == 0 ? Double.NaN : finite[finite.length - 1];
+    };
+  }
+}
