@@ -39,7 +39,11 @@ class MisleadingTimesTest {
           """)
   void removalsAreRejectedAndQueriesGetANote(String condition, String advice) throws Exception {
     for (String removal :
-        List.of("DELETE FROM root.a.**", "RECOMPUTE CONTINUOUS QUERY q", "REPAIR PIPE p")) {
+        List.of(
+            "DELETE FROM root.a.**",
+            "RECOMPUTE CONTINUOUS QUERY q",
+            "REPAIR PIPE p",
+            "REPAIR SENDERS s")) {
       assertThatThrownBy(() -> read(removal + " WHERE " + condition)).hasMessageContaining(advice);
     }
     assertThat(read("SELECT s FROM root.a WHERE " + condition).note()).contains(advice);

@@ -183,7 +183,9 @@ class ManagementIT {
     assertThat(request("VERIFY SENDERS '*'"))
         .matches("DONE equal.*\nDIFFERENT 1 missing, 0 changed and 0 extra rows.*");
     assertThat(senders("Failures").get(1)).startsWith("VERIFY: 1 missing");
-    assertThat(request("REPAIR SENDERS site2 WHERE time > 2")).startsWith("DONE equal");
+    assertThat(request("REPAIR SENDERS site2 WHERE time > 2"))
+        .startsWith("DONE equal")
+        .doesNotContain("not compared");
     assertThat(request("VERIFY SENDERS site2 WHERE time >= 2 AND time < 3"))
         .startsWith("DIFFERENT 1 missing")
         .contains(": 1 rows of");

@@ -64,7 +64,9 @@ public final class MisleadingTimes {
     return statement instanceof SqlGrammar.DeleteDataContext
         || statement instanceof SqlGrammar.SetTtlContext
         || statement instanceof SqlGrammar.RecomputeContinuousQueryContext
-        || statement instanceof SqlGrammar.RepairPipeContext;
+        || statement instanceof SqlGrammar.RepairPipeContext
+        || (statement.getChild(0) instanceof SqlGrammar.CompareSendersContext compare
+            && compare.REPAIR() != null);
   }
 
   private static Optional<String> firstIn(ParseTree statement) {

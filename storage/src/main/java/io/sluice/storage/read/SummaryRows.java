@@ -22,6 +22,9 @@ final class SummaryRows {
   /** With so many series, the indexes of the files are cheaper than the buckets of each series. */
   private static final int MANY_SERIES = 32;
 
+  /** A shorter range is cheaper to read from pages, which are also cached. */
+  private static final int BUCKETS_MIN = 8;
+
   private final SummaryScan request;
   private final ScanSources sources;
   private final int rowsMax;
@@ -109,7 +112,8 @@ final class SummaryRows {
     Panes windows = request.panes();
     TimeRange times = request.scan().times();
     if ((windows.stepMs() != 0 && windows.stepMs() < sources.bucketTicks())
-        || Long.compareUnsigned(times.last() - times.first(), 2 * sources.bucketTicks()) < 0) {
+        || Long.compareUnsigned(times.last() - times.first(), BUCKETS_MIN * sources.bucketTicks())
+            < 0) {
       return file -> false;
     }
     boolean prefersIndex =

@@ -38,7 +38,7 @@ public final class Rollups {
 
   /** The widths that buckets can have. Each is a multiple of the one before. */
   private static final List<Duration> WIDTHS =
-      List.of(Duration.ofMinutes(15), Duration.ofHours(1), Duration.ofDays(1));
+      List.of(Duration.ofMinutes(15), Duration.ofHours(1), Duration.ofHours(3), Duration.ofDays(1));
 
   private static final String SUFFIX = ".rollup";
   private static final String UNFINISHED = "unfinished";

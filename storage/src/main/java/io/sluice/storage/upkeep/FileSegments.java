@@ -16,6 +16,7 @@ import io.sluice.storage.tsfile.read.SealedFileReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.file.metadata.IDeviceID;
 
@@ -28,8 +29,9 @@ final class FileSegments {
   private static final int SEGMENT_BYTES_MIN = 12;
 
   private static final long SEGMENT_BYTES_MAX = 4 << 20;
-  private static final ReadCacheOptions CACHES =
-      new ReadCacheOptions(4 << 20, 256 << 10, 1 << 20, 1, true);
+
+  /** More than the heap for a series with one chunk in a cached index. */
+  private static final long CHUNK_BYTES = 512;
 
   private FileSegments() {}
 
@@ -50,7 +52,7 @@ final class FileSegments {
     }
   }
 
-  private record Listed(SeriesKey key, TSDataType type, long points) {}
+  private record Listed(SeriesKey key, TSDataType type, long points, int chunks) {}
 
   /** Returns every series of a file. Throws if it is corrupt or has more than {@code seriesMax}. */
   static List<Series> read(SealedFile file, List<Long> widths, double roomBytes, int seriesMax)
@@ -59,7 +61,7 @@ final class FileSegments {
     List<Listed> listed = list(key, seriesMax);
     double points = (double) listed.stream().mapToLong(Listed::points).sum();
     List<Series> all = new ArrayList<>();
-    try (var reader = new SealedFileReader(CACHES)) {
+    try (var reader = new SealedFileReader(cachesFor(listed))) {
       for (Listed series : listed) {
         double share = roomBytes * ((double) series.points() / points + 1.0 / listed.size()) / 2;
         long bytesMax = Math.min(SEGMENT_BYTES_MAX, (long) (SHARES_MAX * share));
@@ -77,6 +79,19 @@ final class FileSegments {
     return all;
   }
 
+  /** The index of the largest device must fit, or it would be read again for each of its series. */
+  private static ReadCacheOptions cachesFor(List<Listed> listed) {
+    long chunks =
+        listed.stream()
+            .collect(
+                Collectors.groupingBy(
+                    series -> series.key().device(), Collectors.summingLong(Listed::chunks)))
+            .values()
+            .stream()
+            .reduce(0L, Math::max);
+    return new ReadCacheOptions((1 << 20) + chunks * CHUNK_BYTES, 256 << 10, 1 << 20, 1, true);
+  }
+
   private static List<Listed> list(FileKey key, int seriesMax) throws IOException {
     List<Listed> listed = new ArrayList<>();
     try (OpenTsFile file = OpenTsFile.open(key.path())) {
@@ -88,7 +103,11 @@ final class FileSegments {
               series.chunks().stream().mapToLong(chunk -> chunk.getStatistics().getCount()).sum();
           if (points > 0) {
             listed.add(
-                new Listed(new SeriesKey(path, series.measurement()), series.type(), points));
+                new Listed(
+                    new SeriesKey(path, series.measurement()),
+                    series.type(),
+                    points,
+                    series.chunks().size()));
           }
         }
         if (listed.size() > seriesMax) {

@@ -8,10 +8,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -34,6 +36,12 @@ final class RollupPlan {
   /** Rollups are merged once to reach each of these numbers of inputs. */
   private static final List<Integer> TIERS = List.of(8, 48);
 
+  /**
+   * The rollups of the newest files of a route are not merged, because compaction is likely to
+   * replace these files.
+   */
+  private static final int YOUNG_FILES = 32;
+
   /** A query reads all segments that a rollup has of a series. */
   private static final long SERIES_BYTES_MAX = 256 << 10;
 
@@ -46,6 +54,7 @@ final class RollupPlan {
    */
   private final Map<Route, List<SealedFile>> waiting = new LinkedHashMap<>();
 
+  private final Set<Rollup> young = new HashSet<>();
   private final RollupSet rollups;
   private final long allowedBytes;
 
@@ -55,10 +64,15 @@ final class RollupPlan {
   RollupPlan(List<SealedFile> files, RollupSet rollups, Predicate<SealedFile> excluded) {
     this.rollups = rollups;
     this.allowedBytes = (long) (SHARE_MAX * (double) bytesOf(files));
+    Map<Route, Integer> ages = new HashMap<>();
     for (int i = files.size() - 1; i >= 0; i--) {
       SealedFile file = files.get(i);
       RollupSet.Place place = rollups.placeOf(file);
+      boolean isYoung = ages.merge(file.route(), 1, Integer::sum) <= YOUNG_FILES;
       if (place != null) {
+        if (isYoung) {
+          young.add(place.rollup());
+        }
         inputs.computeIfAbsent(place.rollup(), first -> new ArrayList<>()).add(file);
       } else if (file.path() != null && !excluded.test(file)) {
         waiting.computeIfAbsent(file.route(), first -> new ArrayList<>()).add(file);
@@ -114,6 +128,7 @@ final class RollupPlan {
   private Optional<Merge> mergeInto(int tier) {
     Map<Route, Merge> runs = new HashMap<>();
     List<Rollup> oldestFirst = new ArrayList<>(inputs.keySet());
+    oldestFirst.removeAll(young);
     Collections.reverse(oldestFirst);
     for (Rollup rollup : oldestFirst) {
       List<SealedFile> own = inputs.get(rollup);

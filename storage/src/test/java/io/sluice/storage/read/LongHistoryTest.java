@@ -12,6 +12,7 @@ import io.sluice.storage.read.series.Panes;
 import io.sluice.storage.read.series.Statistic;
 import io.sluice.storage.read.series.StepRule;
 import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.rollup.Rollup;
 import io.sluice.storage.rollup.Rollups;
 import io.sluice.storage.tsfile.write.SealOptions;
 import io.sluice.storage.upkeep.RegionUpkeep;
@@ -144,12 +145,14 @@ class LongHistoryTest {
     assertThat(chart(ENERGY)).isEqualTo(raw);
     assertThat(settle()).hasSize(1).doesNotContain(damaged);
 
-    for (int file = FILES; file < FILES + 48; file++) {
+    for (int file = FILES; file < FILES + 80; file++) {
       seal(file);
       settle();
     }
-    assertThat(settle()).hasSize(2);
-    for (long end = 1; end <= FILES + 48; end++) {
+    assertThat(region.rollups.of(directory).all())
+        .map(Rollup::inputCount)
+        .containsExactly(16, 16, 48, 64);
+    for (long end = 1; end <= FILES + 80; end++) {
       region.remove(end);
       settle();
     }

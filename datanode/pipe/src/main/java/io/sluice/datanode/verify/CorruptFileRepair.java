@@ -69,10 +69,7 @@ public final class CorruptFileRepair {
     try (Receiver receiver =
         receivers.reach(
             pipe.number(), region.id(), database, () -> progress.receivers(region.id()))) {
-      for (CorruptFile file : receiver.corrupt()) {
-        if (pipe.isNarrowed() && !file.times().overlaps(pipe.times())) {
-          continue;
-        }
+      for (CorruptFile file : receiver.corrupt().stream().filter(pipe::concerns).toList()) {
         boolean unselected = mayHoldUnselectedRows(receiver, file, pipe, database);
         if (unselected && !force) {
           outcomes.add(new Outcome(file, receiver.named(), Repaired.not(UNSELECTED)));

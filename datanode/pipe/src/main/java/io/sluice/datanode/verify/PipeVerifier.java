@@ -213,7 +213,7 @@ public final class PipeVerifier {
           receiver.named(),
           leftOut,
           differences.stream().allMatch(RowDifference::exact),
-          receiver.corrupt().size(),
+          (int) receiver.corrupt().stream().filter(pipe::concerns).count(),
           unsettled,
           completeFromMs(Long.MIN_VALUE, database),
           !expiry.ttl(database).uniform(),

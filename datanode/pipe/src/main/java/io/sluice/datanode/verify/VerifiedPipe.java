@@ -1,6 +1,7 @@
 package io.sluice.datanode.verify;
 
 import io.sluice.common.sync.PipeScope;
+import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.task.TaskProgress;
 
@@ -42,5 +43,10 @@ public record VerifiedPipe(
   /** Returns whether only a part of the selected times is compared. */
   boolean isNarrowed() {
     return !times.equals(scope.selection().times());
+  }
+
+  /** Returns false for a corrupt file outside the requested time range. */
+  boolean concerns(CorruptFile file) {
+    return !isNarrowed() || file.times().overlaps(times);
   }
 }

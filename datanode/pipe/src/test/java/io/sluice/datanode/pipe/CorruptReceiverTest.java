@@ -14,6 +14,7 @@ import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.sync.repair.Repaired;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.verify.RegionReport;
+import io.sluice.datanode.verify.VerifiedPipe;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.Deletion;
 import io.sluice.storage.region.RegionView;
@@ -349,5 +350,25 @@ class CorruptReceiverTest extends ConnectedClusters {
     }
     assertThat(bringBack()).extracting(Repaired::state).containsExactly(Repaired.State.DONE);
     assertThat(cloud.points()).hasSize(2);
+  }
+
+  @Test
+  void aTimeRangeConcernsOnlyTheCorruptFilesThatOverlapIt() throws Exception {
+    run(1);
+    edge.write(points("root.v.d0", 1, 10, 20), "root.v.d0");
+    shipped();
+    rot(files().get(0));
+    VerifiedPipe later = verified(Long.MIN_VALUE).within(TimeRange.after(20));
+    VerifiedPipe overlapping = verified(Long.MIN_VALUE).within(TimeRange.after(15));
+    var repair = edge.verifier().corruptFileRepair(false, syncDeletions);
+
+    assertThat(
+            onEachRegionOfTheEdge(
+                (region, database) -> edge.verifier().verify(later, region, database)))
+        .allMatch(RegionReport::equal);
+    onEachRegionOfTheEdge((region, database) -> repair.repair(later, region, database));
+    assertThat(target().corrupt()).hasSize(1);
+    onEachRegionOfTheEdge((region, database) -> repair.repair(overlapping, region, database));
+    assertThat(verify()).allMatch(RegionReport::equal);
   }
 }

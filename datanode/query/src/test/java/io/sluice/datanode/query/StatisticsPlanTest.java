@@ -32,7 +32,7 @@ class StatisticsPlanTest {
           true  | time_integral(b), time_weighted_avg(b,'edges'='extend'), time_integral(cast(b as int32),'method'='step')
           true  | min_value(cast(b as int32)), max_value(cast(b as double)), avg(cast(b as int64)), sum(cast(b as float))
           true  | first_value(cast(b as int32)), last_value(b), extreme(cast(b as int32)), counter_increase(cast(b as int32))
-          false | counter_increase(n,'wrapsAt'='16'), counter_increase(n)
+          true  | counter_increase(n,'wrapsAt'='16'), avg(n), counter_increase(n), count(b)
           false | sum(cast(n as float))
           """)
   void resultsEqualThoseOfAClusterWithAnOlderNode(boolean usesStatistics, String columns)

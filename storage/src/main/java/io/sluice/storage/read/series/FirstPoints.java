@@ -9,7 +9,10 @@ import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
 import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.apache.tsfile.enums.TSDataType;
@@ -36,6 +39,11 @@ public final class FirstPoints {
   private final ScanOrder order;
   private final long firstKey;
   private final long lastKey;
+
+  /**
+   * By version, the candidates that it did not have. The bit after the last candidate is also set.
+   */
+  private final Map<Long, BitSet> added = new HashMap<>();
 
   /** The latest point and the one before a given time are cached separately. */
   record Question(Path region, SeriesKey series, ScanOrder order, boolean unbounded) {
@@ -179,9 +187,9 @@ public final class FirstPoints {
   private Search search(ScanSources.OfSeries own, Search known, Best best) throws StatusException {
     Cancellation.check();
     long fileEnd = known.fileEnd();
-    for (int i = own.nextCandidate(0);
+    for (int i = own.nextCandidate(skip(0, known, best));
         i < sources.candidateCount() && sources.keyAfterFiles(i) <= best.key;
-        i = own.nextCandidate(i + 1)) {
+        i = own.nextCandidate(skip(i + 1, known, best))) {
       int position = sources.positionOf(i);
       SealedFile file = files.files().get(position);
       boolean searched =
@@ -201,6 +209,24 @@ public final class FirstPoints {
         best.key,
         best.point == null ? null : copyFirst(known.type(), best.point),
         fileEnd);
+  }
+
+  /** Advances to the next added candidate once the earlier search covers all remaining keys. */
+  private int skip(int candidate, Search known, Best best) {
+    return known.covers(sources.keyAfterFiles(candidate), best.key)
+        ? added.computeIfAbsent(known.version(), this::addedAfter).nextSetBit(candidate)
+        : candidate;
+  }
+
+  private BitSet addedAfter(long version) {
+    var candidates = new BitSet();
+    for (int i = 0; i < sources.candidateCount(); i++) {
+      if (!files.wasIn(version, sources.positionOf(i))) {
+        candidates.set(i);
+      }
+    }
+    candidates.set(sources.candidateCount());
+    return candidates;
   }
 
   /** A cached point must not keep its page in memory. */

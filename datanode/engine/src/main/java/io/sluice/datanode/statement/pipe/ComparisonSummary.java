@@ -25,7 +25,7 @@ record ComparisonSummary(
     List<RegionReport> repaired,
     List<RegionReport> verified,
     TimePrecision precision) {
-  Outcome outcome(Directive request) {
+  Outcome outcome(Directive.Request request) {
     if (verified.isEmpty()) {
       return Outcome.of(
           request,
@@ -49,7 +49,7 @@ record ComparisonSummary(
             .orElse("");
     text +=
         caveats(
-            union(RegionReport::uncompared),
+            union(RegionReport::uncompared).intersect(request.selection().times()),
             union(report -> report.limits().lost()),
             time -> precision.instant(time).toString());
     long inherited = total(RegionReport::inheritedDevices);

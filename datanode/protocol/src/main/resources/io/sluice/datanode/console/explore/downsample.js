@@ -16,7 +16,7 @@ import { durationText, fromMs, toMs } from "../sql/timestamps.js";
 const BUCKETS = 1000n;
 
 /** The widths of the server's rollups in milliseconds, in descending order. */
-const ROLLUP_WIDTHS = [86_400_000, 3_600_000, 900_000];
+const ROLLUP_WIDTHS = [86_400_000, 10_800_000, 3_600_000, 900_000];
 
 /**
  * Rounds a long step up to a multiple of a rollup's width, so that the server reads no points.

@@ -227,13 +227,12 @@ final class AggregatePlan implements RowSource {
     SummaryPlan firsts = new SummaryPlan(scans);
     SummaryPlan lasts = new SummaryPlan(scans);
     SummaryPlan summaries = new SummaryPlan(scans);
-    SummaryPlan steps = new SummaryPlan(scans);
+
     for (Input input : inputs) {
       Boolean last = decidedByLast(input);
       // In scans of their own, since regions find the first or last point without reading the
       // others.
-      SummaryPlan ofAllPoints = input.aggregation().steps().isPresent() ? steps : summaries;
-      SummaryPlan plan = last == null ? ofAllPoints : last ? lasts : firsts;
+      SummaryPlan plan = last == null ? summaries : last ? lasts : firsts;
       if (summarized && plan.add(input.target(), input.call(), input.aggregation())) {
         continue;
       }
@@ -243,7 +242,7 @@ final class AggregatePlan implements RowSource {
         others.add(input);
       }
     }
-    for (SummaryPlan plan : List.of(firsts, lasts, summaries, steps)) {
+    for (SummaryPlan plan : List.of(firsts, lasts, summaries)) {
       if (!plan.isEmpty()) {
         parts.add(
             () ->

@@ -9,15 +9,21 @@ import io.sluice.datanode.query.expression.InputColumn;
 import io.sluice.datanode.query.expression.Order;
 import io.sluice.datanode.query.operator.Groups;
 import io.sluice.sql.expression.Expression;
+import io.sluice.storage.read.MergedRows;
+import io.sluice.storage.read.ReadOptions;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.read.series.Panes;
 import io.sluice.storage.read.series.Statistic;
 import io.sluice.storage.read.series.StepRule;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.apache.tsfile.enums.TSDataType;
 
 /**
@@ -25,12 +31,23 @@ import org.apache.tsfile.enums.TSDataType;
  * points.
  */
 final class SummaryPlan {
+  /** Each scan holds rows in memory. */
+  private static final int SCANS_MAX = 4;
+
   private final Scans scans;
-  private final ScanPlan series;
   private final List<Input> inputs = new ArrayList<>();
 
-  /** All aggregates that use a statistic of steps must agree on its rule. */
-  private final Map<Statistic, StepRule> rules = new EnumMap<>(Statistic.class);
+  /**
+   * Each rule for steps has its own scan, because it can force all series of that scan to read
+   * their points.
+   */
+  private final Map<Optional<Aggregation.Steps>, Scan> byRule = new LinkedHashMap<>();
+
+  private record Scan(ScanPlan series, NavigableSet<Statistic> statistics, StepRule rule) {
+    List<TSDataType> types() {
+      return Statistic.types(series.types(), List.copyOf(statistics));
+    }
+  }
 
   /**
    * @param target index of the answer's aggregate
@@ -38,11 +55,15 @@ final class SummaryPlan {
    * @param argument the series, or its cast
    */
   private record Input(
-      int target, StatisticAggregate aggregate, int place, TSDataType type, Expression argument) {}
+      int target,
+      StatisticAggregate aggregate,
+      Scan scan,
+      int place,
+      TSDataType type,
+      Expression argument) {}
 
   SummaryPlan(Scans scans) {
     this.scans = scans;
-    this.series = scans.plan();
   }
 
   /** Adds an aggregate; false when it needs points. */
@@ -68,29 +89,25 @@ final class SummaryPlan {
                 call.name(), type, Constants.attributes(call, scans.timeBase()));
     if (aggregate == null
         || !isAvailable(aggregate, stored)
-        || !ofPoints.steps().map(this::adopt).orElse(true)) {
+        || (byRule.size() == SCANS_MAX && !byRule.containsKey(ofPoints.steps()))) {
       return false;
     }
-    inputs.add(new Input(target, aggregate, series.place(found), stored, argument));
+    Scan scan =
+        byRule.computeIfAbsent(
+            ofPoints.steps(),
+            steps ->
+                new Scan(
+                    scans.plan(),
+                    new TreeSet<>(),
+                    steps.map(Aggregation.Steps::rule).orElse(StepRule.PLAIN)));
+    aggregate.inputs().forEach(scan.statistics()::addAll);
+    inputs.add(new Input(target, aggregate, scan, scan.series().place(found), stored, argument));
     return true;
   }
 
   private boolean isAvailable(StatisticAggregate aggregate, TSDataType stored) {
     return aggregate.inputs().stream().flatMap(List::stream).allMatch(one -> one.isIndexed(stored))
         || scans.hasAllStatistics();
-  }
-
-  private boolean adopt(Aggregation.Steps steps) {
-    return steps.statistics().stream()
-        .allMatch(one -> rules.computeIfAbsent(one, first -> steps.rule()).equals(steps.rule()));
-  }
-
-  private StepRule rule() {
-    StepRule counters = rules.getOrDefault(Statistic.INCREASE, StepRule.PLAIN);
-    return new StepRule(
-        rules.getOrDefault(Statistic.AREA, StepRule.PLAIN).holdMax(),
-        counters.wrapsAt(),
-        counters.tolerance());
   }
 
   /** Compiles an argument with a column in the place of its series. */
@@ -109,39 +126,54 @@ final class SummaryPlan {
     return inputs.stream().map(Input::target).distinct().toList();
   }
 
-  private List<Statistic> statistics() {
-    TreeSet<Statistic> wanted = new TreeSet<>();
-    inputs.forEach(input -> input.aggregate().inputs().forEach(wanted::addAll));
-    return List.copyOf(wanted);
-  }
-
   /** A row for each pane that has points. */
   RowBlocks open(TimeRange times, Panes panes) throws StatusException {
+    List<MergedRows.Input> parts = new ArrayList<>();
+    List<TSDataType> types = new ArrayList<>();
+    for (Scan scan : byRule.values()) {
+      int first = types.size();
+      types.addAll(scan.types());
+      parts.add(
+          new MergedRows.Input(
+              scan.series().summarize(times, panes, List.copyOf(scan.statistics()), scan.rule()),
+              IntStream.range(first, types.size()).boxed().toList()));
+    }
     return scans
         .profile()
-        .measure("Scan statistics", series.summarize(times, panes, statistics(), rule()));
+        .measure(
+            "Scan statistics",
+            parts.size() == 1
+                ? parts.get(0).rows()
+                : new MergedRows(parts, types, false, ReadOptions.DEFAULT));
   }
 
   Groups groups() throws StatusException {
-    List<Statistic> statistics = statistics();
+    Map<ScanPlan, Integer> firstColumns = new HashMap<>();
+    int width = 0;
+    for (Scan scan : byRule.values()) {
+      firstColumns.put(scan.series(), width);
+      width += scan.types().size();
+    }
     AnswerColumns columns = new AnswerColumns();
     for (Input input : inputs) {
       List<List<ColumnExpression>> arguments = new ArrayList<>();
       for (List<Statistic> one : input.aggregate().inputs()) {
-        arguments.add(columns(input, one, statistics));
+        arguments.add(columns(input, one, firstColumns.get(input.scan().series())));
       }
       columns.add(input.target(), input.aggregate().aggregation(), arguments);
     }
     return columns.groups();
   }
 
-  private List<ColumnExpression> columns(Input input, List<Statistic> wanted, List<Statistic> all)
+  private List<ColumnExpression> columns(Input input, List<Statistic> wanted, int firstColumn)
       throws StatusException {
+    List<Statistic> all = List.copyOf(input.scan().statistics());
     List<ColumnExpression> columns = new ArrayList<>();
     for (Statistic statistic : wanted) {
       var column =
           new InputColumn(
-              input.place() * all.size() + all.indexOf(statistic), statistic.type(input.type()));
+              firstColumn + input.place() * all.size() + all.indexOf(statistic),
+              statistic.type(input.type()));
       columns.add(column.type() == TSDataType.BOOLEAN ? applied(input.argument(), column) : column);
     }
     return columns;
