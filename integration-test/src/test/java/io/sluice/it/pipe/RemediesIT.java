@@ -128,7 +128,9 @@ class RemediesIT {
     try (Sql sql = Sql.at(edge)) {
       sql.table("FETCH PIPE to_cloud WHERE time >= 15000");
     }
-    cloud.awaitColumn("SELECT v FROM root.site.summary.d", "Time", "10000", "20000");
+    // The query also stores a count of 0 for each present window.
+    cloud.awaitColumn(
+        "SELECT v FROM root.site.summary.d WHERE time < now() - 1d", "Time", "10000", "20000");
     assertThat(cloud.column("SELECT v FROM root.site.summary.d WHERE v = 3", "Time"))
         .containsExactly("10000");
   }
