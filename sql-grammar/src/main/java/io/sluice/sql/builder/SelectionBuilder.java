@@ -124,7 +124,7 @@ final class SelectionBuilder {
     return where.times();
   }
 
-  /** Returns the time range of a comparison, whose condition may be null. */
+  /** Returns the time range of a statement, whose condition may be null. */
   TimeRange timesOf(SqlGrammar.ConditionContext condition, String statement) {
     if (condition == null) {
       return TimeRange.ALL;

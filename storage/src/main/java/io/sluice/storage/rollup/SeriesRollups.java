@@ -1,10 +1,10 @@
 package io.sluice.storage.rollup;
 
+import io.sluice.common.collect.LastUsed;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.SealedFile;
 import java.io.IOException;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -20,7 +20,7 @@ public final class SeriesRollups {
   private final RollupSet set;
   private final SeriesKey series;
   private final Map<Rollup, DirectoryEntry> entries = new HashMap<>();
-  private final Map<Rollup, byte[][]> loaded = new LinkedHashMap<>();
+  private final Map<Rollup, byte[][]> loaded = new LastUsed<>(LOADED_MAX);
 
   SeriesRollups(Rollups rollups, RollupSet set, SeriesKey series) {
     this.rollups = rollups;
@@ -60,9 +60,7 @@ public final class SeriesRollups {
 
   private byte[][] segmentsIn(Rollup rollup) throws IOException {
     if (!loaded.containsKey(rollup)) {
-      if (loaded.size() == LOADED_MAX) {
-        loaded.remove(loaded.keySet().iterator().next());
-      }
+
       loaded.put(rollup, rollup.readSegments(entryIn(rollup)));
     }
     return loaded.get(rollup);

@@ -130,10 +130,11 @@ final class LastPoints implements RowBlocks {
     List<Integer> scanned = new ArrayList<>();
     for (int place = 0; place < points.length; place++) {
       SelectedSeries.Found one = some.get(place);
-      (condition == null && Statistic.LAST.known(typeOf(one))
-              ? requestFor(one, requests).places()
-              : scanned)
-          .add(place);
+      if (condition == null && Statistic.LAST.known(typeOf(one))) {
+        requestFor(one, requests).places().add(place);
+      } else {
+        scanned.add(place);
+      }
     }
     regions.each(requests, request -> ask(request, some, points)).forEach(scanned::addAll);
     regions.each(scanned, place -> points[place] = read(some.get(place)));

@@ -44,7 +44,7 @@ public enum Statistic {
 
   /** Whether it depends on times only. */
   public boolean ofTimes() {
-    return this == COUNT || this == FIRST_MS || this == LAST_MS;
+    return detail() == Bucket.Detail.TIMES;
   }
 
   /** Returns whether series of a type have this statistic. Booleans count as 0 and 1. */

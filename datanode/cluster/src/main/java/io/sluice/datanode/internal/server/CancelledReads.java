@@ -1,13 +1,12 @@
 package io.sluice.datanode.internal.server;
 
+import io.sluice.common.collect.LastUsed;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.thread.Cancellation;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The reads that other nodes have cancelled recently. A cancellation can overtake its request.
@@ -16,16 +15,11 @@ import java.util.concurrent.ConcurrentHashMap;
 final class CancelledReads {
   private static final int REMEMBERED_MAX = 1_000;
 
-  private final Set<Long> ids = ConcurrentHashMap.newKeySet();
-  private final Deque<Long> oldestFirst = new ArrayDeque<>();
+  private final Set<Long> ids =
+      Collections.synchronizedSet(Collections.newSetFromMap(new LastUsed<>(REMEMBERED_MAX)));
 
-  synchronized void add(long id) {
-    if (ids.add(id)) {
-      oldestFirst.add(id);
-    }
-    if (oldestFirst.size() > REMEMBERED_MAX) {
-      ids.remove(oldestFirst.remove());
-    }
+  void add(long id) {
+    ids.add(id);
   }
 
   Cancellation of(long id) {

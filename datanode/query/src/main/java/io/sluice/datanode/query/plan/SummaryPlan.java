@@ -77,7 +77,7 @@ final class SummaryPlan {
     }
     SelectedSeries.Found found = scans.found(one);
     TSDataType stored = found.series().spec().type();
-    TSDataType type = applied(argument, new InputColumn(0, stored)).type();
+    TSDataType type = cast ? applied(argument, new InputColumn(0, stored)).type() : stored;
     // Statistics already count booleans as 0 and 1. Other casts can change a sum.
     if (cast && !(stored == TSDataType.BOOLEAN && Order.numeric(type))) {
       return false;
