@@ -57,7 +57,8 @@ public enum Feature {
   REMOVAL_RECORDS(6, "the record of freed and lost points, and REPAIR REGIONS"),
   FREE_DELIVERED(6, "the sink attribute free_delivered"),
   STEP_STATISTICS(6, "statistics of booleans, integrals and counters"),
-  RANGED_COMPARISONS(6, "a time range in VERIFY SENDERS and REPAIR SENDERS");
+  RANGED_COMPARISONS(6, "a time range in VERIFY SENDERS and REPAIR SENDERS"),
+  COMPACT_FILES(6, "compact data files");
 
   private final int level;
   private final String description;

@@ -29,10 +29,12 @@ import io.sluice.storage.tsfile.cut.ChunkCutter;
 import io.sluice.storage.tsfile.merge.TsFileMerger;
 import io.sluice.storage.tsfile.read.SealedFileReader;
 import io.sluice.storage.tsfile.write.SealOptions;
+import io.sluice.storage.tsfile.write.TsFileDialect;
 import io.sluice.storage.tsfile.write.TsFileSealer;
 import io.sluice.storage.upkeep.RollupUpkeep;
 import java.io.IOException;
 import java.util.UUID;
+import java.util.function.Supplier;
 
 /**
  * The third stage of a DataNode's start: opens the replicas on this node, and routes requests to
@@ -61,10 +63,11 @@ final class RegionServices {
             new ThriftPeers(
                 cluster.nodeId(), catalog, ThriftPeers.Options.DEFAULT, node.tls, node.clock));
     files = resources.add(new SealedFileReader(node.options.caches()));
+    Supplier<TsFileDialect> dialect = () -> TsFileDialect.storedBy(catalog.features().current());
     FileTools tools =
         new FileTools(
-            new TsFileSealer(SealOptions.DEFAULT),
-            new TsFileMerger(SealOptions.DEFAULT),
+            new TsFileSealer(SealOptions.DEFAULT, dialect),
+            new TsFileMerger(SealOptions.DEFAULT, dialect),
             files::forget);
     host =
         resources.add(

@@ -22,6 +22,10 @@ public final class DeletedRanges {
     return ranges.isEmpty() ? NONE : new DeletedRanges(new TimeSet(ranges));
   }
 
+  public List<TimeRange> ranges() {
+    return ranges;
+  }
+
   /** These and everything outside {@code kept}. */
   public DeletedRanges butOnly(TimeRange kept) {
     List<TimeRange> more = new ArrayList<>(ranges);

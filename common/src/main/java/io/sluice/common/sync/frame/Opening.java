@@ -30,7 +30,10 @@ public record Opening(int lowestVersion, int highestVersion) {
   /** The version that 0.5.0 added. Its frames must not be sent if an older one was negotiated. */
   public static final int VERSION_6 = 6;
 
-  /** The version that 0.6.0 added. Its receivers keep the readable points of a corrupt file. */
+  /**
+   * The version that 0.6.0 added. Its receivers accept compact TsFiles, and keep the readable
+   * points of a corrupt file.
+   */
   public static final int VERSION_7 = 7;
 
   /** The highest version that this build supports. */

@@ -56,6 +56,7 @@ import io.sluice.storage.tsfile.read.ReadCacheOptions;
 import io.sluice.storage.tsfile.read.SealedFileReader;
 import io.sluice.storage.tsfile.write.SealOptions;
 import io.sluice.storage.tsfile.write.SealedFileWriter;
+import io.sluice.storage.tsfile.write.TsFileDialect;
 import io.sluice.storage.tsfile.write.TsFileSealer;
 import io.sluice.sync.receiver.SenderRules;
 import io.sluice.sync.receiver.WhiteList;
@@ -127,7 +128,10 @@ public final class PipeNode extends LoopbackNode {
             RegionHost.open(
                 new RegionHostOptions(
                     UUID.fromString(cluster.clusterId), id, folder, "127.0.0.1", 0, SEALS_SOON),
-                new FileTools(writer(), new TsFileMerger(SealOptions.DEFAULT), files::forget),
+                new FileTools(
+                    new TsFileSealer(SealOptions.DEFAULT, this::dialect),
+                    new TsFileMerger(SealOptions.DEFAULT, this::dialect),
+                    files::forget),
                 new NoPeers()));
     files.reportDamageTo(host::suspect);
     CorruptFileReplacement replacement =
@@ -168,6 +172,10 @@ public final class PipeNode extends LoopbackNode {
     pipes.backlog().dropExpiredFirst(new ExpiredFiles(host, sureExpiry));
     serve(pipes.control());
     listen();
+  }
+
+  private TsFileDialect dialect() {
+    return TsFileDialect.storedBy(cluster.configNode.features);
   }
 
   private RegionReader reader() {

@@ -49,7 +49,7 @@ public final class ChunkCutter implements TsFileCutter {
       Function<SeriesKey, List<TimeRange>> hidden)
       throws IOException {
     try (OpenTsFile in = OpenTsFile.open(source);
-        NewTsFile out = new NewTsFile(target)) {
+        NewTsFile out = new NewTsFile(target, dialectOfCopy(in, TsFileDialect.COMPACT))) {
       for (IDeviceID id : in.devices()) {
         if (keepDevice.test(DeviceIds.pathOf(id))) {
           copyDevice(in, id, out, id, firstTime, hidden);
@@ -69,7 +69,7 @@ public final class ChunkCutter implements TsFileCutter {
       Function<SeriesKey, List<TimeRange>> hidden)
       throws IOException {
     try (OpenTsFile in = OpenTsFile.open(source);
-        NewTsFile out = new NewTsFile(target, dialect)) {
+        NewTsFile out = new NewTsFile(target, dialectOfCopy(in, dialect))) {
       // The index needs ascending IDs, and renaming can change their order.
       Map<IDeviceID, IDeviceID> sourceIds = new TreeMap<>();
       for (IDeviceID id : in.devices()) {
@@ -80,6 +80,14 @@ public final class ChunkCutter implements TsFileCutter {
       }
       return out.points() == 0 ? Optional.empty() : Optional.of(out.commitWithoutSync());
     }
+  }
+
+  /** A copy is compact only if its source is, so every node that can use the source can use it. */
+  private static TsFileDialect dialectOfCopy(OpenTsFile source, TsFileDialect wanted)
+      throws IOException {
+    return wanted == TsFileDialect.COMPACT && source.definitions().isEmpty()
+        ? TsFileDialect.SLUICE
+        : wanted;
   }
 
   private void copyDevice(
@@ -111,7 +119,7 @@ public final class ChunkCutter implements TsFileCutter {
           // A column without remaining points exists by name only.
           if (!series.chunks().isEmpty()) {
             String device = DeviceIds.pathOf(id);
-            found.add(new SeriesInfo(device, index.aligned(), series.spec(in)));
+            found.add(new SeriesInfo(device, index.aligned(in), index.spec(in, series)));
             times.merge(device, timesOf(series), TimeRange::span);
             points +=
                 series.chunks().stream().mapToLong(chunk -> chunk.getStatistics().getCount()).sum();

@@ -4,6 +4,7 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.DeletedRanges;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesSpec;
+import io.sluice.storage.tsfile.merge.DeviceMerge;
 import io.sluice.storage.tsfile.read.ChunkFacts;
 import io.sluice.storage.tsfile.read.ChunkLayout;
 import io.sluice.storage.tsfile.read.ChunkPoints;
@@ -34,6 +35,7 @@ final class DeviceCut {
   private final Function<String, DeletedRanges> hiddenOf;
   private final PlainChunks plainChunks;
   private final AlignedChunks alignedChunks;
+  private final SealOptions options;
   private boolean groupOpen;
 
   DeviceCut(
@@ -45,6 +47,7 @@ final class DeviceCut {
     this.in = in;
     this.out = out;
     this.id = id;
+    this.options = options;
     this.hiddenOf = hiddenOf;
     this.plainChunks = new PlainChunks(options);
     this.alignedChunks = new AlignedChunks(options);
@@ -52,16 +55,52 @@ final class DeviceCut {
 
   /** Writes the source's device with this index under the ID that the constructor was given. */
   void run(DeviceIndex index) throws IOException {
-    if (index.aligned()) {
+    boolean aligned = index.aligned(in);
+    boolean compact = index.definition(in).isPresent();
+    // A round of shared timestamps can be too large to decode as a whole.
+    if (compact
+        && (out.dialect() != TsFileDialect.COMPACT
+            || (index.sharesTimes() && !aligned && losesPoints(index)))) {
+      DeviceMerge.rewrite(
+          in, index.device(), out, id, key -> hiddenOf.apply(key.measurement()).ranges(), options);
+      return;
+    }
+    if (index.sharesTimes()) {
       cutAligned(index);
     } else {
       for (DeviceIndex.Series series : index.series()) {
-        cutPlain(series);
+        cutPlain(index, series);
       }
     }
     if (groupOpen) {
-      out.writer().endChunkGroup();
+      if (compact) {
+        out.markCompact();
+      }
+      out.endDevice(
+          id, aligned, out.dialect() == TsFileDialect.COMPACT ? specsOfKept(index) : List.of());
     }
+  }
+
+  private boolean losesPoints(DeviceIndex index) {
+    return index.series().stream()
+        .anyMatch(
+            series ->
+                series.chunks().stream()
+                    .map(DeviceCut::timesOf)
+                    .anyMatch(hiddenOf.apply(series.measurement())::touch));
+  }
+
+  /** The copy must not name a series that a pipe does not select. */
+  private List<SeriesSpec> specsOfKept(DeviceIndex index) throws IOException {
+    List<SeriesSpec> specs = new ArrayList<>();
+    for (DeviceIndex.Series series : index.series()) {
+      if (!series.chunks().stream()
+          .map(DeviceCut::timesOf)
+          .allMatch(hiddenOf.apply(series.measurement())::cover)) {
+        specs.add(index.spec(in, series));
+      }
+    }
+    return specs;
   }
 
   /**
@@ -75,7 +114,7 @@ final class DeviceCut {
     }
   }
 
-  private void cutPlain(DeviceIndex.Series series) throws IOException {
+  private void cutPlain(DeviceIndex index, DeviceIndex.Series series) throws IOException {
     DeletedRanges hidden = hiddenOf.apply(series.measurement());
     for (IChunkMetadata chunk : series.chunks()) {
       TimeRange times = timesOf(chunk);
@@ -92,7 +131,7 @@ final class DeviceCut {
       PointBatch left = ChunkPoints.read(in, layout, null, hidden);
       if (left.count() > 0) {
         openGroup();
-        plainChunks.write(out, series.spec(in), left);
+        plainChunks.write(out, index.spec(in, series), left);
       }
     }
   }
@@ -105,7 +144,7 @@ final class DeviceCut {
         byRound.put(index.roundOf(in, chunk), chunk);
       }
       if (!byRound.isEmpty()) {
-        SeriesSpec spec = series.spec(in);
+        SeriesSpec spec = index.spec(in, series);
         columns.add(new Column(spec, hiddenOf.apply(series.measurement()), byRound));
       }
     }
@@ -190,7 +229,7 @@ final class DeviceCut {
   }
 
   private boolean canCopy(IChunkMetadata chunk) throws IOException {
-    if (out.dialect() == TsFileDialect.SLUICE) {
+    if (out.dialect().isSluice()) {
       return true;
     }
     ChunkHeader header = ChunkLayout.readHeader(in, chunk.getOffsetOfChunkHeader()).header();

@@ -8,11 +8,10 @@ import io.sluice.storage.tsfile.read.ChunkLayout;
 import io.sluice.storage.tsfile.read.ChunkPoints;
 import io.sluice.storage.tsfile.read.OpenTsFile;
 import io.sluice.storage.tsfile.read.PageDecoder;
-import io.sluice.storage.tsfile.write.AlignedChunks;
 import io.sluice.storage.tsfile.write.NewTsFile;
 import io.sluice.storage.tsfile.write.PlainChunks;
+import io.sluice.storage.tsfile.write.Round;
 import io.sluice.storage.tsfile.write.SealOptions;
-import io.sluice.storage.tsfile.write.SealedFileWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.Serializable;
@@ -86,7 +85,7 @@ final class PageImport {
     if (rows == null) {
       new PlainChunks(SealOptions.DEFAULT).write(out, spec, points);
     } else {
-      AlignedChunks.writeColumn(out, rows, new SealedFileWriter.Column(spec, points));
+      new Round(rows).writeValues(out, spec, points);
     }
     return new ImportedFile.Points(points.count(), points.times()[0]);
   }

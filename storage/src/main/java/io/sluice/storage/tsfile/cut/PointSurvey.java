@@ -97,7 +97,7 @@ public final class PointSurvey {
 
   private long[] timesOf(DeviceIndex index, IChunkMetadata chunk) throws IOException {
     List<long[]> rows =
-        index.aligned()
+        index.sharesTimes()
             ? ChunkPoints.rows(file, layoutOf(index.times().get(index.roundOf(file, chunk))))
             : null;
     return ChunkPoints.read(file, layoutOf(chunk), rows, DeletedRanges.of(List.of())).times();

@@ -48,7 +48,7 @@ public interface TsFileCutter {
       long firstTime,
       Function<SeriesKey, List<TimeRange>> hidden)
       throws IOException {
-    return temporaryCopy(source, target, TsFileDialect.SLUICE, rename, firstTime, hidden);
+    return temporaryCopy(source, target, TsFileDialect.COMPACT, rename, firstTime, hidden);
   }
 
   /**

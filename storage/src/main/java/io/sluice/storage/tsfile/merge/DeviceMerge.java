@@ -15,8 +15,11 @@ import io.sluice.storage.tsfile.write.NewTsFile;
 import io.sluice.storage.tsfile.write.PlainChunks;
 import io.sluice.storage.tsfile.write.SealOptions;
 import io.sluice.storage.tsfile.write.SealedFileWriter;
+import io.sluice.storage.tsfile.write.SharedTimes;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +28,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.file.metadata.IChunkMetadata;
 import org.apache.tsfile.file.metadata.IDeviceID;
@@ -38,14 +42,18 @@ import org.apache.tsfile.file.metadata.IDeviceID;
  * not agree with was deleted before it, and is left out; the deletion itself may be unknown by now,
  * if a later one hides the same and more.
  */
-final class DeviceMerge {
+public final class DeviceMerge {
   /** Limit of points in one stretch over all columns, since they are in memory together. */
   private static final int STRETCH_POINTS_MAX = 1 << 20;
 
   private static final int COLUMN_POINTS_MIN = 256;
 
+  /** The points are merged again for each target that may share timestamps. */
+  private static final int SHARING_TARGETS_MAX = 4;
+
   private final String device;
   private final IDeviceID id;
+  private final IDeviceID targetId;
   private final List<Source> sources;
   private final List<NewTsFile> targets;
   private final Function<SeriesKey, Optional<SeriesInfo>> schema;
@@ -70,16 +78,18 @@ final class DeviceMerge {
   }
 
   /** One series with its remaining points. */
-  private record Column(SeriesSpec spec, SeriesMerge merge, boolean[] inTarget) {}
+  private record Column(SeriesSpec spec, SeriesMerge merge, BitSet targets) {}
 
   DeviceMerge(
       IDeviceID id,
+      IDeviceID targetId,
       List<Source> sources,
       List<NewTsFile> targets,
       Function<SeriesKey, Optional<SeriesInfo>> schema,
       SealOptions options,
       Check check) {
     this.id = id;
+    this.targetId = targetId;
     this.device = DeviceIds.pathOf(id);
     this.sources = sources;
     this.targets = targets;
@@ -89,6 +99,29 @@ final class DeviceMerge {
     this.groupOpen = new boolean[targets.size()];
   }
 
+  /**
+   * Encodes a device of one file again, under the name {@code targetId}, without the hidden points.
+   */
+  public static void rewrite(
+      OpenTsFile in,
+      IDeviceID id,
+      NewTsFile out,
+      IDeviceID targetId,
+      Function<SeriesKey, List<TimeRange>> hidden,
+      SealOptions options)
+      throws IOException {
+    var source = new Source(in, hidden, 0, series -> false);
+    new DeviceMerge(
+            id,
+            targetId,
+            List.of(source),
+            List.of(out),
+            series -> Optional.empty(),
+            options,
+            () -> {})
+        .run();
+  }
+
   void run() throws IOException {
     Map<String, List<SeriesCursor>> cursors = new TreeMap<>();
     Map<String, SeriesSpec> specs = new TreeMap<>();
@@ -96,18 +129,19 @@ final class DeviceMerge {
     for (int rank = sources.size() - 1; rank >= 0; rank--) {
       Source source = sources.get(rank);
       DeviceIndex index = DeviceIndex.read(source.file(), id);
-      RowTimes rows = index.aligned() ? new RowTimes(source.file(), index) : null;
+      boolean alignedInFile = index.aligned(source.file());
+      RowTimes rows = index.sharesTimes() ? new RowTimes(source.file(), index) : null;
       for (DeviceIndex.Series series : index.series()) {
         SeriesKey key = new SeriesKey(device, series.measurement());
         DeletedRanges hidden = DeletedRanges.of(source.hidden().apply(key));
         List<IChunkMetadata> visible =
             series.chunks().stream().filter(chunk -> !hidden.cover(timesOf(chunk))).toList();
-        if (visible.isEmpty() || aligned != null && aligned != index.aligned()) {
+        if (visible.isEmpty() || aligned != null && aligned != alignedInFile) {
           continue;
         }
-        aligned = index.aligned();
+        aligned = alignedInFile;
         String name = series.measurement();
-        SeriesSpec own = series.spec(source.file());
+        SeriesSpec own = index.spec(source.file(), series);
         TSDataType type = specs.computeIfAbsent(name, first -> own).type();
         if (own.type() != type && source.remnants().test(key)) {
           continue;
@@ -126,7 +160,7 @@ final class DeviceMerge {
             .add(new SeriesCursor(rank, source.file(), rows, visible, hidden, widening));
       }
     }
-    List<Column> columns = new ArrayList<>();
+    List<SeriesInputs> columns = new ArrayList<>();
     for (Map.Entry<String, List<SeriesCursor>> series : cursors.entrySet()) {
       columns.add(column(specs.get(series.getKey()), series.getValue()));
     }
@@ -141,16 +175,16 @@ final class DeviceMerge {
   void convert(BiFunction<SeriesInfo, PointBatch, PointBatch> conversion) throws IOException {
     OpenTsFile file = sources.get(0).file();
     DeviceIndex index = DeviceIndex.read(file, id);
-    RowTimes rows = index.aligned() ? new RowTimes(file, index) : null;
-    Map<String, Column> columns = new TreeMap<>();
-    boolean aligned = index.aligned();
+    RowTimes rows = index.sharesTimes() ? new RowTimes(file, index) : null;
+    Map<String, SeriesInputs> columns = new TreeMap<>();
+    boolean aligned = index.aligned(file);
     for (DeviceIndex.Series series : index.series()) {
       if (series.chunks().isEmpty()) {
         continue;
       }
       SeriesKey key = new SeriesKey(device, series.measurement());
       Optional<SeriesInfo> wanted = schema.apply(key);
-      SeriesSpec spec = wanted.isPresent() ? wanted.get().spec() : series.spec(file);
+      SeriesSpec spec = wanted.isPresent() ? wanted.get().spec() : index.spec(file, series);
       aligned = wanted.map(SeriesInfo::aligned).orElse(aligned);
       var info = new SeriesInfo(device, aligned, spec);
       var cursor =
@@ -166,27 +200,70 @@ final class DeviceMerge {
     write(List.copyOf(columns.values()), aligned && !columns.isEmpty());
   }
 
-  private void write(List<Column> columns, boolean aligned) throws IOException {
+  private void write(List<SeriesInputs> all, boolean aligned) throws IOException {
+    BitSet unwritten = new BitSet();
+    sources.forEach(source -> unwritten.set(source.target()));
     if (aligned) {
-      mergeAligned(columns);
+      mergeAligned(all.stream().map(series -> open(series, unwritten)).toList());
     } else {
-      for (Column column : columns) {
-        mergePlain(column);
+      if (unwritten.cardinality() <= SHARING_TARGETS_MAX) {
+        for (int target : unwritten.stream().toArray()) {
+          unwritten.set(target, !writeWithSharedTimes(all, target));
+        }
+      }
+      for (SeriesInputs series : all) {
+        mergePlain(open(series, unwritten));
       }
     }
-    for (int target = 0; target < groupOpen.length; target++) {
-      if (groupOpen[target]) {
-        targets.get(target).writer().endChunkGroup();
-      }
+    for (int target : IntStream.range(0, groupOpen.length).filter(i -> groupOpen[i]).toArray()) {
+      targets
+          .get(target)
+          .endDevice(
+              targetId,
+              aligned,
+              all.stream()
+                  .filter(series -> series.pointsFor(target) > 0)
+                  .map(SeriesInputs::spec)
+                  .toList());
     }
   }
 
-  private Column column(SeriesSpec newest, List<SeriesCursor> cursors) {
-    int[] targetOfRank = sources.stream().mapToInt(Source::target).toArray();
-    boolean[] inTarget = new boolean[targets.size()];
-    for (SeriesCursor cursor : cursors) {
-      inTarget[targetOfRank[cursor.rank()]] = true;
+  /** Returns false, and writes nothing, unless shared timestamps save space in this target. */
+  private boolean writeWithSharedTimes(List<SeriesInputs> all, int target) throws IOException {
+    NewTsFile file = targets.get(target);
+    if (all.stream().noneMatch(series -> file.compacts(series.pointsFor(target)))) {
+      return false;
     }
+    Map<TSDataType, MergedPoints> buffers = new EnumMap<>(TSDataType.class);
+    var shared =
+        new SharedTimes(
+            all.stream()
+                .filter(series -> series.pointsFor(target) > 0)
+                .map(
+                    series ->
+                        series.sourceFor(
+                            target,
+                            buffers.computeIfAbsent(series.spec().type(), MergedPoints::new),
+                            options,
+                            check))
+                .toList(),
+            options);
+    if (!shared.savesSpace()) {
+      return false;
+    }
+    openGroup(target);
+    shared.write(file);
+    return true;
+  }
+
+  private static Column open(SeriesInputs series, BitSet targets) {
+    BitSet own = series.targets();
+    own.and(targets);
+    return new Column(series.spec(), series.open(), own);
+  }
+
+  private SeriesInputs column(SeriesSpec newest, List<SeriesCursor> cursors) {
+    int[] targetOfRank = sources.stream().mapToInt(Source::target).toArray();
     // The encoding of a chunk may differ from that of its series.
     SeriesSpec spec =
         schema
@@ -194,16 +271,17 @@ final class DeviceMerge {
             .map(SeriesInfo::spec)
             .filter(wanted -> wanted.type() == newest.type())
             .orElse(newest);
-    return new Column(spec, new SeriesMerge(spec.type(), cursors, targetOfRank), inTarget);
+    return new SeriesInputs(spec, cursors, targetOfRank);
   }
 
   private void mergePlain(Column column) throws IOException {
     PlainChunks chunks = new PlainChunks(options);
     SeriesMerge merge = column.merge();
-    while (merge.fill(options.chunkPointsMax(), options.chunkBytesMax())) {
+    while (!column.targets().isEmpty()
+        && merge.fill(options.chunkPointsMax(), options.chunkBytesMax())) {
       check.run();
       MergedPoints points = merge.points();
-      for (int target = 0; target < targets.size(); target++) {
+      for (int target : column.targets().stream().toArray()) {
         PointBatch batch = points.of(target, points.count());
         if (batch.count() > 0) {
           openGroup(target);
@@ -248,7 +326,7 @@ final class DeviceMerge {
     List<SealedFileWriter.Column> stretch = new ArrayList<>();
     boolean any = false;
     for (Column column : columns) {
-      if (column.inTarget()[target]) {
+      if (column.targets().get(target)) {
         MergedPoints points = column.merge().points();
         PointBatch batch = points.of(target, points.positionAfter(upTo));
         any |= batch.count() > 0;
@@ -267,7 +345,7 @@ final class DeviceMerge {
    */
   private void openGroup(int target) throws IOException {
     if (!groupOpen[target]) {
-      targets.get(target).writer().startChunkGroup(id);
+      targets.get(target).writer().startChunkGroup(targetId);
       groupOpen[target] = true;
     }
   }

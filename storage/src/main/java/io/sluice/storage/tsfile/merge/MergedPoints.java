@@ -1,6 +1,7 @@
 package io.sluice.storage.tsfile.merge;
 
 import io.sluice.storage.point.PointBatch;
+import io.sluice.storage.tsfile.write.TextLimit;
 import java.util.Arrays;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.utils.Binary;
@@ -26,9 +27,13 @@ final class MergedPoints {
     return count;
   }
 
-  /** Total size of texts and blobs; 0 for other types. */
-  long textBytes() {
-    return textBytes;
+  /** Returns whether the texts or blobs fill a chunk. */
+  boolean fillChunk(int bytesMax) {
+    return count > 0 && values instanceof Binary[] texts && endAfter(texts[count - 1], bytesMax);
+  }
+
+  private boolean endAfter(Binary last, int bytesMax) {
+    return TextLimit.of(type).endsBetween(last.getLength(), last.getLength(), textBytes, bytesMax);
   }
 
   long lastTime() {
@@ -40,15 +45,12 @@ final class MergedPoints {
     return addedLast;
   }
 
-  /**
-   * Takes points {@code [from, to)}, at least one, until there are {@code textBytesMax} bytes of
-   * texts.
-   */
+  /** Takes points {@code [from, to)}, at least one, until their texts {@link #fillChunk}. */
   void add(PointBatch source, int from, int to, int target, int textBytesMax) {
     int end = to;
     if (source.values() instanceof Binary[] texts) {
       end = from;
-      while (end < to && (end == from || textBytes < textBytesMax)) {
+      while (end < to && (end == from || !endAfter(texts[end - 1], textBytesMax))) {
         textBytes += texts[end++].getLength();
       }
     }

@@ -9,6 +9,7 @@ import io.sluice.storage.tsfile.read.OpenTsFile;
 import io.sluice.storage.tsfile.read.PageDecoder;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.apache.tsfile.file.metadata.IChunkMetadata;
 
@@ -40,7 +41,7 @@ final class SeriesCursor {
 
   /**
    * @param rank of two points at one time the one of the higher rank wins
-   * @param rows null unless the device is aligned
+   * @param rows null unless the series of the device share their timestamps
    * @param chunks by ascending time, at least one, none hidden whole
    * @param conversion gives a page the type that is written; it may omit points
    */
@@ -58,6 +59,21 @@ final class SeriesCursor {
     this.hidden = hidden;
     this.conversion = conversion;
     this.bound = chunks.get(0).getStartTime();
+  }
+
+  /** Returns a new cursor for a range of the stored timestamps, unless no chunk overlaps it. */
+  Optional<SeriesCursor> restart(TimeRange times) {
+    List<IChunkMetadata> overlapping =
+        chunks.stream().filter(chunk -> ChunkFacts.of(chunk).times().overlaps(times)).toList();
+    return overlapping.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new SeriesCursor(rank, file, rows, overlapping, hidden.butOnly(times), conversion));
+  }
+
+  /** Returns the number of points in the chunks, including the hidden ones. */
+  long storedPoints() {
+    return chunks.stream().mapToLong(chunk -> chunk.getStatistics().getCount()).sum();
   }
 
   int rank() {

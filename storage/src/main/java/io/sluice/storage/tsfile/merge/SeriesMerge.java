@@ -6,7 +6,6 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
-import org.apache.tsfile.enums.TSDataType;
 
 /** Merges one series of several files, a stretch of points at a time. Not thread-safe. */
 final class SeriesMerge {
@@ -23,10 +22,11 @@ final class SeriesMerge {
   private final int[] targetOfRank;
   private final MergedPoints points;
 
-  SeriesMerge(TSDataType type, List<SeriesCursor> cursors, int[] targetOfRank) {
+  /** Merges into {@code points}, which must be empty. */
+  SeriesMerge(MergedPoints points, List<SeriesCursor> cursors, int[] targetOfRank) {
     this.queue.addAll(cursors);
     this.targetOfRank = targetOfRank;
-    this.points = new MergedPoints(type);
+    this.points = points;
   }
 
   /** The merged points that were not dropped yet. */
@@ -45,7 +45,7 @@ final class SeriesMerge {
    * @return whether there are any
    */
   boolean fill(int pointsMax, int bytesMax) throws IOException {
-    while (!queue.isEmpty() && points.count() < pointsMax && points.textBytes() < bytesMax) {
+    while (!queue.isEmpty() && points.count() < pointsMax && !points.fillChunk(bytesMax)) {
       SeriesCursor first = queue.poll();
       if (!first.ready()) {
         if (first.refine()) {

@@ -77,7 +77,8 @@ public final class TsFileConverter {
       in.check(source);
       var sources = List.of(new DeviceMerge.Source(in, series -> List.of(), 0, series -> false));
       for (IDeviceID device : new TreeSet<>(in.devices())) {
-        new DeviceMerge(device, sources, List.of(out), wanted, SealOptions.DEFAULT, () -> {})
+        new DeviceMerge(
+                device, device, sources, List.of(out), wanted, SealOptions.DEFAULT, () -> {})
             .convert(conversion);
         out.spillIndex();
       }

@@ -6,6 +6,7 @@ import io.sluice.storage.tsfile.read.OpenTsFile;
 import io.sluice.storage.tsfile.write.NewTsFile;
 import io.sluice.storage.tsfile.write.SealOptions;
 import io.sluice.storage.tsfile.write.SealedFileWriter;
+import io.sluice.storage.tsfile.write.TsFileDialect;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.tsfile.file.metadata.IDeviceID;
 
 /**
@@ -26,12 +28,17 @@ import org.apache.tsfile.file.metadata.IDeviceID;
  */
 public final class TsFileMerger implements SealedFileMerger {
   private final SealOptions options;
+  private final Supplier<TsFileDialect> dialect;
 
-  /**
-   * @param options how the new chunks are divided
-   */
+  /** Writes files that every version of Sluice can use. */
   public TsFileMerger(SealOptions options) {
+    this(options, () -> TsFileDialect.SLUICE);
+  }
+
+  /** Asks for the dialect of each file. */
+  public TsFileMerger(SealOptions options, Supplier<TsFileDialect> dialect) {
     this.options = options;
+    this.dialect = dialect;
   }
 
   @Override
@@ -77,7 +84,7 @@ public final class TsFileMerger implements SealedFileMerger {
         check(goOn);
       }
       for (Path target : targets) {
-        made.add(new NewTsFile(target));
+        made.add(new NewTsFile(target, dialect.get()));
       }
       for (Map.Entry<IDeviceID, List<Integer>> device : devices(open).entrySet()) {
         List<DeviceMerge.Source> sources = new ArrayList<>();
@@ -87,7 +94,9 @@ public final class TsFileMerger implements SealedFileMerger {
               new DeviceMerge.Source(
                   open.get(number), input.hidden(), input.target(), input.remnants()));
         }
-        new DeviceMerge(device.getKey(), sources, made, schema, options, () -> check(goOn)).run();
+        new DeviceMerge(
+                device.getKey(), device.getKey(), sources, made, schema, options, () -> check(goOn))
+            .run();
         for (NewTsFile file : made) {
           file.spillIndex();
         }

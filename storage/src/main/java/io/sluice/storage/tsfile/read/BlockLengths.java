@@ -58,7 +58,7 @@ final class BlockLengths {
       for (int i = 0; i < entries; i++) {
         IndexFields.take(bytes, ReadWriteForEncodingUtils.readVarInt(bytes));
       }
-    } else if (isFraction() && (encoding == TSEncoding.RLE || encoding == TSEncoding.TS_2DIFF)) {
+    } else if (isFraction() && encoding == TSEncoding.RLE) {
       // The two largest numbers of decimal places announce one or two bitmaps of overflows.
       long bitmaps = (long) Integer.MAX_VALUE - varInt(bytes) + 1;
       if (bitmaps <= 2) {
@@ -79,12 +79,7 @@ final class BlockLengths {
         yield varInt(block);
       }
       case RLBE -> atMostCount(block.getInt());
-      case TS_2DIFF -> {
-        long values = atMostCount(block.getInt() + 1L);
-        int width = block.getInt();
-        require(width >= 0 && width <= Long.SIZE);
-        yield values;
-      }
+
       case SPRINTZ -> {
         int header = Byte.toUnsignedInt(block.get());
         if (header < SPRINTZ_TAIL_FLAG) {

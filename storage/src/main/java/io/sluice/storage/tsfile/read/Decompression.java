@@ -1,8 +1,12 @@
 package io.sluice.storage.tsfile.read;
 
+import com.github.luben.zstd.ZstdDecompressCtx;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.zip.GZIPInputStream;
 import org.apache.tsfile.compress.IUnCompressor;
 import org.apache.tsfile.file.metadata.enums.CompressionType;
@@ -16,6 +20,9 @@ public final class Decompression {
   /** The TsFile library writes LZMA2 with a dictionary of 8 MB. */
   private static final int LZMA2_MEMORY_KB_MAX = 16 << 10;
 
+  /** Idle contexts of ZSTD. Creating one takes longer than decompressing a page. */
+  private static final Queue<ZstdDecompressCtx> CONTEXTS = new ArrayBlockingQueue<>(8);
+
   private Decompression() {}
 
   /**
@@ -26,6 +33,9 @@ public final class Decompression {
   public static int into(byte[] plain, CompressionType type, byte[] packed) throws IOException {
     IUnCompressor codec = IUnCompressor.getUnCompressor(type);
     try {
+      if (type == CompressionType.ZSTD) {
+        return zstd(plain, packed);
+      }
       if (type == CompressionType.GZIP) {
         return into(plain, new GZIPInputStream(new ByteArrayInputStream(packed)));
       }
@@ -42,6 +52,18 @@ public final class Decompression {
       return codec.uncompress(packed, 0, packed.length, plain, 0);
     } catch (RuntimeException e) {
       throw new IOException("the bytes are not compressed with " + type, e);
+    }
+  }
+
+  private static int zstd(byte[] plain, byte[] packed) {
+    ZstdDecompressCtx context =
+        Objects.requireNonNullElseGet(CONTEXTS.poll(), ZstdDecompressCtx::new);
+    try {
+      return context.decompress(plain, packed);
+    } finally {
+      if (!CONTEXTS.offer(context)) {
+        context.close();
+      }
     }
   }
 

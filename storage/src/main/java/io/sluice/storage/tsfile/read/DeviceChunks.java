@@ -40,7 +40,7 @@ record DeviceChunks(List<String> slices, Map<String, List<ChunkSpan>> series) {
     for (DeviceIndex.Series series : index.series().subList(from, to)) {
       List<ChunkSpan> own = new ArrayList<>(series.chunks().size());
       for (IChunkMetadata chunk : series.chunks()) {
-        ChunkFacts rows = index.aligned() ? rounds.get(index.roundOf(open, chunk)) : null;
+        ChunkFacts rows = index.sharesTimes() ? rounds.get(index.roundOf(open, chunk)) : null;
         own.add(ChunkSpan.of(file, series.type(), chunk, rows));
       }
       spans.put(series.measurement(), List.copyOf(own));

@@ -1,9 +1,12 @@
 package io.sluice.storage.tsfile.read;
 
 import io.sluice.storage.point.SeriesSpec;
+import io.sluice.storage.tsfile.Definitions;
+import io.sluice.storage.tsfile.DeviceIds;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.file.header.ChunkHeader;
 import org.apache.tsfile.file.metadata.IChunkMetadata;
@@ -14,27 +17,40 @@ import org.apache.tsfile.file.metadata.enums.TSEncoding;
 /**
  * The entries of one device in a file's index.
  *
- * @param times the time chunks of an aligned device by offset; empty for another device
+ * @param times the time chunks by offset; empty if each series has its own timestamps
  * @param series by ascending measurement
  */
-public record DeviceIndex(List<IChunkMetadata> times, List<Series> series) {
+public record DeviceIndex(IDeviceID device, List<IChunkMetadata> times, List<Series> series) {
   /** Chunks that hold points, by ascending time. */
-  public record Series(String measurement, TSDataType type, List<IChunkMetadata> chunks) {
-    /** How it is written, from the header of its first chunk; it must have one. */
-    public SeriesSpec spec(OpenTsFile file) throws IOException {
-      long offset = chunks.get(0).getOffsetOfChunkHeader();
-      ChunkHeader header = ChunkLayout.readHeader(file, offset).header();
-      // Decimals of a GORILLA series are stored as TS_2DIFF, which would round them as a default.
-      boolean decimals = TwoDiffPages.holdsDecimals(type, header.getEncodingType());
-      TSEncoding encoding = decimals ? TSEncoding.GORILLA : header.getEncodingType();
-      return new SeriesSpec(measurement, type, encoding, header.getCompressionType());
-    }
+  public record Series(String measurement, TSDataType type, List<IChunkMetadata> chunks) {}
+
+  /** Returns whether the series share a column of timestamps, whether or not they are aligned. */
+  public boolean sharesTimes() {
+    return !times.isEmpty();
   }
 
-  static final DeviceIndex NONE = new DeviceIndex(List.of(), List.of());
+  /** Returns the definition of the device if it is compact. */
+  public Optional<Definitions.Device> definition(OpenTsFile file) throws IOException {
+    return file.definitions().of(DeviceIds.pathOf(device));
+  }
 
-  public boolean aligned() {
-    return !times.isEmpty();
+  /** Returns whether the device was aligned in the schema of the file's writer. */
+  public boolean aligned(OpenTsFile file) throws IOException {
+    return definition(file).map(Definitions.Device::aligned).orElse(sharesTimes());
+  }
+
+  /** Returns the definition of a series, which must have a chunk. */
+  public SeriesSpec spec(OpenTsFile file, Series one) throws IOException {
+    Optional<Definitions.Device> definition = definition(file);
+    if (definition.isPresent()) {
+      return definition.get().spec(one.measurement(), one.type());
+    }
+    ChunkHeader header =
+        ChunkLayout.readHeader(file, one.chunks().get(0).getOffsetOfChunkHeader()).header();
+    // Decimals of a GORILLA series are stored as TS_2DIFF, which would round them as a default.
+    boolean decimals = TwoDiffPages.holdsDecimals(one.type(), header.getEncodingType());
+    TSEncoding encoding = decimals ? TSEncoding.GORILLA : header.getEncodingType();
+    return new SeriesSpec(one.measurement(), one.type(), encoding, header.getCompressionType());
   }
 
   public static DeviceIndex read(OpenTsFile file, IDeviceID device) throws IOException {
@@ -51,7 +67,7 @@ public record DeviceIndex(List<IChunkMetadata> times, List<Series> series) {
       series.add(
           new Series(entry.getMeasurementId(), entry.getTsDataType(), ordered(file, filled)));
     }
-    return new DeviceIndex(times, series);
+    return new DeviceIndex(device, times, series);
   }
 
   /**

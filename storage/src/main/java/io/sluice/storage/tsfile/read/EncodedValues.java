@@ -40,8 +40,16 @@ public final class EncodedValues {
       TwoDiffPages.decode(bytes, ints, arrays);
       return values;
     }
-    if (TwoDiffPages.holdsDecimals(type, encoding)
-        && TwoDiffPages.decodeDecimals(bytes, values, arrays.scratch(count))) {
+    if (TwoDiffPages.holdsDecimals(type, encoding)) {
+      TwoDiffPages.decodeDecimals(bytes, values, arrays.scratch(count));
+      return values;
+    }
+    if (encoding == TSEncoding.PLAIN && values instanceof float[] floats) {
+      IndexFields.take(bytes, count * Float.BYTES).asFloatBuffer().get(floats);
+      return values;
+    }
+    if (encoding == TSEncoding.PLAIN && values instanceof double[] doubles) {
+      IndexFields.take(bytes, count * Double.BYTES).asDoubleBuffer().get(doubles);
       return values;
     }
     if (encoding == TSEncoding.PLAIN && values instanceof Binary[] binaries) {
@@ -88,21 +96,7 @@ public final class EncodedValues {
     // The encoder appends a value that marks the end.
     long[] bits =
         GorillaPages.decode(bytes, arrays.scratch(count + 1), isShort ? Integer.SIZE : Long.SIZE);
-    if (values instanceof double[] doubles) {
-      for (int i = 0; i < count; i++) {
-        doubles[i] = Double.longBitsToDouble(bits[i]);
-      }
-    } else if (values instanceof float[] floats) {
-      for (int i = 0; i < count; i++) {
-        floats[i] = Float.intBitsToFloat((int) bits[i]);
-      }
-    } else if (values instanceof int[] ints) {
-      for (int i = 0; i < count; i++) {
-        ints[i] = (int) bits[i];
-      }
-    } else {
-      System.arraycopy(bits, 0, (long[]) values, 0, count);
-    }
+    BitPatterns.toValues(bits, count, values);
   }
 
   /** Like the library, but checks each length against the remaining bytes before it allocates. */

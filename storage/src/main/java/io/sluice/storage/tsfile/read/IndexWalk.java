@@ -1,5 +1,6 @@
 package io.sluice.storage.tsfile.read;
 
+import io.sluice.storage.tsfile.Definitions;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -114,9 +115,12 @@ public final class IndexWalk {
     }
   }
 
-  /** Returns the bytes of the index's root that follow its nodes. */
-  ByteBuffer restOfRoot() {
-    return restOfRoot.duplicate();
+  /** Checks the rest of the index's root, and returns the definitions of a compact file. */
+  public Definitions definitions() throws IOException {
+    return version == TSFileConfig.VERSION_NUMBER_V3
+        ? new Definitions()
+        : file.parseDefinitions(
+            RootTail.property(file, restOfRoot.duplicate(), Definitions.PROPERTY));
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.sluice.storage.tsfile.read;
 
 import io.sluice.common.file.DurableFiles;
+import io.sluice.storage.tsfile.Definitions;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -43,6 +45,7 @@ public final class OpenTsFile implements FileBytes, AutoCloseable {
   private final FileChannel channel;
   private final long lengthBytes;
   private TsFileSequenceReader index;
+  private Definitions definitions;
 
   /** Null unless reads are verified block by block. */
   private volatile BlockVerifier blocks;
@@ -81,6 +84,28 @@ public final class OpenTsFile implements FileBytes, AutoCloseable {
           boolean known = segments.contains(device.getTableName()) || segments.contains("");
           return known ? reader.getDeviceTimeseriesMetadata(device) : List.of();
         });
+  }
+
+  /** Returns the definitions that the chunks do not show. Only a compact file has any. */
+  public synchronized Definitions definitions() throws IOException {
+    if (definitions == null) {
+      Map<String, String> properties =
+          indexed(reader -> reader.readFileMetadata().getTsFileProperties());
+      definitions =
+          parseDefinitions(properties == null ? null : properties.get(Definitions.PROPERTY));
+    }
+    return definitions;
+  }
+
+  /** Parses the value of the property, which is null if the file lacks it. */
+  Definitions parseDefinitions(String property) throws IOException {
+    try {
+      return property == null
+          ? new Definitions()
+          : Definitions.decode(property, Runtime.getRuntime().maxMemory() / 4);
+    } catch (IllegalArgumentException e) {
+      throw new CorruptFileException(path, "the definitions of its series cannot be read", e);
+    }
   }
 
   /** Returns the devices of the file if the root of its index names them all. */

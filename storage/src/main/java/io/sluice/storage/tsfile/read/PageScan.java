@@ -3,6 +3,7 @@ package io.sluice.storage.tsfile.read;
 import io.sluice.common.status.StatusException;
 import io.sluice.storage.point.PointBatch;
 import java.io.IOException;
+import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.file.header.ChunkHeader;
 import org.apache.tsfile.file.metadata.enums.CompressionType;
 import org.apache.tsfile.file.metadata.enums.TSEncoding;
@@ -39,7 +40,11 @@ public final class PageScan {
   private static boolean isQuickToDecode(ChunkHeader chunk) {
     TSEncoding encoding = chunk.getEncodingType();
     CompressionType compression = chunk.getCompressionType();
-    return (encoding == TSEncoding.TS_2DIFF || encoding == TSEncoding.GORILLA)
+    boolean fractions =
+        chunk.getDataType() == TSDataType.FLOAT || chunk.getDataType() == TSDataType.DOUBLE;
+    return (encoding == TSEncoding.TS_2DIFF
+            || encoding == TSEncoding.GORILLA
+            || (encoding == TSEncoding.PLAIN && fractions))
         && compression != CompressionType.GZIP
         && compression != CompressionType.LZMA2;
   }

@@ -1,9 +1,7 @@
 package io.sluice.storage.tsfile.read;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import org.apache.tsfile.utils.ReadWriteForEncodingUtils;
 
 /**
  * Checks the index of a received TsFile before the TsFile library reads it. The library allocates
@@ -25,7 +23,7 @@ public final class ReceivedIndex {
     long bytesMax = Runtime.getRuntime().maxMemory() / 3;
     try (OpenTsFile file = OpenTsFile.open(path)) {
       IndexWalk walk = IndexWalk.start(file, bytesMax / 2);
-      checkRestOfRoot(file, walk.restOfRoot());
+      walk.definitions();
       long bytes = 0;
       for (IndexWalk.Device device = walk.next(); device != null; device = walk.next()) {
         bytes += device.path().length();
@@ -37,43 +35,6 @@ public final class ReceivedIndex {
               "its series need more than a third of the heap. Raise SLUICE_HEAP.");
         }
       }
-    }
-  }
-
-  /** After the nodes come the schemas of tables, an offset, a Bloom filter and properties. */
-  private static void checkRestOfRoot(OpenTsFile file, ByteBuffer root)
-      throws CorruptFileException {
-    try {
-      for (int left = ReadWriteForEncodingUtils.readUnsignedVarInt(root); left > 0; left--) {
-        skipTable(root);
-      }
-      root.getLong();
-      if (root.hasRemaining()
-          && IndexFields.take(root, ReadWriteForEncodingUtils.readUnsignedVarInt(root))
-              .hasRemaining()) {
-        ReadWriteForEncodingUtils.readUnsignedVarInt(root);
-        ReadWriteForEncodingUtils.readUnsignedVarInt(root);
-      }
-      for (int left = root.hasRemaining() ? ReadWriteForEncodingUtils.readVarInt(root) : 0;
-          left > 0;
-          left--) {
-        IndexFields.name(root);
-        IndexFields.name(root);
-      }
-    } catch (RuntimeException e) {
-      throw new CorruptFileException(file.path(), "the root of its index cannot be read", e);
-    }
-  }
-
-  private static void skipTable(ByteBuffer root) {
-    IndexFields.name(root);
-    for (int left = ReadWriteForEncodingUtils.readUnsignedVarInt(root); left > 0; left--) {
-      IndexFields.take(root, root.getInt());
-      IndexFields.take(root, 3); // type, encoding and compression
-      for (long texts = 2L * root.getInt(); texts > 0; texts--) {
-        IndexFields.take(root, root.getInt());
-      }
-      root.getInt(); // category
     }
   }
 }

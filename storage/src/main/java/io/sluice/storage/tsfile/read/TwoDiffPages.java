@@ -1,8 +1,10 @@
 package io.sluice.storage.tsfile.read;
 
 import java.nio.ByteBuffer;
+import java.util.BitSet;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.file.metadata.enums.TSEncoding;
+import org.apache.tsfile.utils.ReadWriteForEncodingUtils;
 
 /**
  * Decodes TS_2DIFF, the encoding of every page's time stamps, into an array at once: the library
@@ -51,6 +53,10 @@ final class TwoDiffPages {
     int end = at + 1 + differences;
     if (width == 0) {
       addConstant(smallest, values, at + 1, end);
+    } else if (width == Byte.SIZE / 2 || width == Byte.SIZE || width == Short.SIZE) {
+      byte[] packed = new byte[packedBytes(differences, width)];
+      bytes.get(packed);
+      addAligned(packed, width, smallest, values, at + 1, end);
     } else {
       addPacked(bytes, width, smallest, values, at + 1, end);
       bytes.position(bytes.position() + packedBytes(differences, width));
@@ -63,6 +69,22 @@ final class TwoDiffPages {
     for (int i = from; i < to; i++) {
       value += difference;
       values[i] = value;
+    }
+  }
+
+  /** Handles the usual widths of compact files, which need no state between two values. */
+  private static void addAligned(
+      byte[] packed, int width, long smallest, long[] values, int from, int to) {
+    long value = values[from - 1];
+    for (int i = 0; i < to - from; i++) {
+      if (width == Byte.SIZE) {
+        value += smallest + (packed[i] & 0xFF);
+      } else if (width == Short.SIZE) {
+        value += smallest + (((packed[2 * i] & 0xFF) << Byte.SIZE) | (packed[2 * i + 1] & 0xFF));
+      } else {
+        value += smallest + ((packed[i >> 1] >> ((~i & 1) << 2)) & 0xF);
+      }
+      values[from + i] = value;
     }
   }
 
@@ -95,27 +117,46 @@ final class TwoDiffPages {
 
   /**
    * Fills a {@code float[]} or {@code double[]} from a page that has the number of decimal places
-   * and then the digits as integers.
+   * and then the digits as integers. In place of that number, the two largest integers announce
+   * bitmaps: first of the values that are divided, and then of those that are bit patterns.
    *
    * @param digits working space, as long as {@code values}
-   * @return false, with nothing read, for the library's variant with values that overflowed
    */
-  static boolean decodeDecimals(ByteBuffer bytes, Object values, long[] digits) {
-    int places = bytes.get(bytes.position());
-    if (places < 0) {
-      return false;
+  static void decodeDecimals(ByteBuffer bytes, Object values, long[] digits) {
+    int places = ReadWriteForEncodingUtils.readUnsignedVarInt(bytes);
+    BitSet undivided = new BitSet();
+    BitSet patterns = new BitSet();
+    if (places >= Integer.MAX_VALUE - 1) {
+      int bitmapBytes = ReadWriteForEncodingUtils.readUnsignedVarInt(bytes) / Byte.SIZE + 1;
+      undivided = BitSet.valueOf(IndexFields.take(bytes, bitmapBytes));
+      undivided.flip(0, digits.length);
+      if (places < Integer.MAX_VALUE) {
+        patterns = BitSet.valueOf(IndexFields.take(bytes, bitmapBytes));
+      }
+      undivided.or(patterns);
+      places = ReadWriteForEncodingUtils.readUnsignedVarInt(bytes);
     }
-    bytes.position(bytes.position() + 1);
-    double factor = Math.pow(10, places);
+    double factor = Math.pow(10, Math.max(0, places));
+    decode(bytes, values instanceof double[] ? Long.SIZE : Integer.SIZE, digits);
+    if (patterns.nextClearBit(0) >= digits.length) {
+      BitPatterns.toValues(digits, digits.length, values);
+      return;
+    }
     if (values instanceof double[] doubles) {
-
-      decode(bytes, digits);
       divide(digits, factor, doubles);
     } else {
-      decode(bytes, Integer.SIZE, digits);
       divide(digits, factor, (float[]) values);
     }
-    return true;
+    for (int i = undivided.nextSetBit(0);
+        i >= 0 && i < digits.length;
+        i = undivided.nextSetBit(i + 1)) {
+      if (values instanceof double[] doubles) {
+        doubles[i] = patterns.get(i) ? Double.longBitsToDouble(digits[i]) : (double) digits[i];
+      } else {
+        ((float[]) values)[i] =
+            patterns.get(i) ? Float.intBitsToFloat((int) digits[i]) : (float) (int) digits[i];
+      }
+    }
   }
 
   /** The division has a loop of its own, so that it is compiled to vector instructions. */

@@ -2,69 +2,76 @@ package io.sluice.storage.tsfile.write;
 
 import io.sluice.storage.point.PointBatch;
 import java.util.Arrays;
-import java.util.List;
 
-/** Merges columns with different time stamps into the rows of an aligned device. */
+/** Collects the distinct timestamps of several columns. Not thread-safe. */
 final class AlignedRows {
-  private final long[] times;
-  private final int count;
+  /** Ascending and distinct. */
+  private long[] rows = new long[0];
 
-  private AlignedRows(long[] times, int count) {
-    this.times = times;
-    this.count = count;
-  }
+  /** Timestamps that {@link #rows} lacks. They wait, so that a short column costs no copy of it. */
+  private long[] pending = new long[0];
 
-  /** One row for each of these ascending timestamps. */
-  static AlignedRows of(long[] times) {
-    return new AlignedRows(times, times.length);
-  }
+  private int pendingCount;
 
-  /** One row for each time stamp that any of the columns has. */
-  static AlignedRows of(List<SealedFileWriter.Column> columns) {
-    AlignedRows rows = new AlignedRows(new long[0], 0);
-    for (SealedFileWriter.Column column : columns) {
-      rows = rows.with(column.points());
+  void add(PointBatch points) {
+    if (rows.length == 0) {
+      rows = Arrays.copyOf(points.times(), points.count());
+    } else if (!Arrays.equals(rows, 0, rows.length, points.times(), 0, points.count())) {
+      addMissing(points);
     }
-    return rows;
   }
 
-  /** The rows' time stamps, ascending; the array may be longer than {@link #count}. */
-  long[] times() {
-    return times;
-  }
-
-  int count() {
-    return count;
-  }
-
-  private boolean same(PointBatch points) {
-    return points.count() == count
-        && (points.times() == times
-            || Arrays.equals(times, 0, count, points.times(), 0, points.count()));
-  }
-
-  private AlignedRows with(PointBatch points) {
-    if (same(points)) {
-      return this;
+  private void addMissing(PointBatch points) {
+    if (pending.length < pendingCount + points.count()) {
+      pending = Arrays.copyOf(pending, 2 * pendingCount + points.count());
     }
-    if (count == 0) {
-      return new AlignedRows(points.times(), points.count());
+    int row = 0;
+    for (int i = 0; i < points.count(); i++) {
+      long time = points.times()[i];
+      int found =
+          row < rows.length && rows[row] == time
+              ? row
+              : Arrays.binarySearch(rows, row, rows.length, time);
+      if (found < 0) {
+        pending[pendingCount++] = time;
+      }
+      row = found < 0 ? -found - 1 : found + 1;
     }
-    long[] merged = new long[count + points.count()];
+    if (pendingCount > rows.length / 64) {
+      merge();
+    }
+  }
+
+  private void merge() {
+    if (pendingCount == 0) {
+      return;
+    }
+    Arrays.sort(pending, 0, pendingCount);
+    long[] merged = new long[rows.length + pendingCount];
     int length = 0;
-    int a = 0;
-    int b = 0;
-    while (a < count || b < points.count()) {
-      boolean takeA = b == points.count() || (a < count && times[a] <= points.times()[b]);
-      long time = takeA ? times[a] : points.times()[b];
-      merged[length++] = time;
-      if (a < count && times[a] == time) {
-        a++;
-      }
-      if (b < points.count() && points.times()[b] == time) {
-        b++;
+    int row = 0;
+    int next = 0;
+    while (row < rows.length || next < pendingCount) {
+      long time =
+          next == pendingCount || (row < rows.length && rows[row] < pending[next])
+              ? rows[row++]
+              : pending[next++];
+      if (length == 0 || merged[length - 1] != time) {
+        merged[length++] = time;
       }
     }
-    return new AlignedRows(merged, length);
+    rows = Arrays.copyOf(merged, length);
+    pendingCount = 0;
+  }
+
+  /** Returns a timestamp up to which there are at most about {@code count} rows. */
+  long endOfFirst(int count) {
+    return rows.length > count ? rows[count - 1] : Long.MAX_VALUE;
+  }
+
+  /** Returns the timestamps up to {@code last}, in ascending order. */
+  long[] upTo(long last) {
+    merge();
+    return Arrays.copyOf(rows, PageSlices.after(rows, rows.length, last));
   }
 }

@@ -22,6 +22,9 @@ final class ChecksummedOutput implements TsFileOutput {
   /** Chunks of this size are worth a direct buffer, which saves two copies in memory. */
   private static final int DIRECT_COPY_BYTES_MIN = 32 << 10;
 
+  /** So many of the last bytes stay in the buffer for {@link #takeBack}. */
+  private static final int TAIL_BYTES = 4 << 10;
+
   private final FileChannel channel;
   private ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES_FIRST);
   private final CRC32C crc = new CRC32C();
@@ -87,17 +90,30 @@ final class ChecksummedOutput implements TsFileOutput {
     if (buffer.capacity() < BUFFER_BYTES_MAX) {
       buffer = ByteBuffer.allocate(BUFFER_BYTES_MAX).put(buffer.flip());
     } else {
-      drain();
+      drain(buffer.position() - TAIL_BYTES);
     }
   }
 
-  private void drain() throws IOException {
-    buffer.flip();
-    crc.update(buffer.duplicate());
-    while (buffer.hasRemaining()) {
-      channel.write(buffer);
+  private void drain(int length) throws IOException {
+    ByteBuffer bytes = buffer.slice(0, length);
+    crc.update(bytes.duplicate());
+    while (bytes.hasRemaining()) {
+      channel.write(bytes);
     }
-    buffer.clear();
+    buffer.flip().position(length).compact();
+  }
+
+  /** Removes a few bytes from the end, and returns them. */
+  ByteBuffer takeBack(int length) {
+    byte[] bytes = new byte[length];
+    buffer.position(buffer.position() - length).get(buffer.position(), bytes);
+    position -= length;
+    return ByteBuffer.wrap(bytes);
+  }
+
+  /** Writes the rest of the buffer, which {@link #sync} then makes durable. */
+  void finish() throws IOException {
+    drain(buffer.position());
   }
 
   @Override
@@ -105,7 +121,7 @@ final class ChecksummedOutput implements TsFileOutput {
     return position;
   }
 
-  /** CRC32C of everything written; complete once the library has ended the file. */
+  /** CRC32C of everything written; complete after {@link #finish}. */
   int crc32c() {
     return (int) crc.getValue();
   }
@@ -124,11 +140,9 @@ final class ChecksummedOutput implements TsFileOutput {
     throw new UnsupportedOperationException("a checksummed file only grows");
   }
 
-  /** The library calls it at the file's end, which {@link #sync} then makes durable. */
+  /** Does nothing, because the end of the file may still change. */
   @Override
-  public void force() throws IOException {
-    drain();
-  }
+  public void force() {}
 
   /** Does nothing: the library calls it before the file is durable. */
   @Override

@@ -1,12 +1,9 @@
 package io.sluice.storage.tsfile.write;
 
 import io.sluice.storage.point.PointBatch;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import org.apache.tsfile.compress.ICompressor;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.file.metadata.enums.CompressionType;
 import org.apache.tsfile.file.metadata.enums.TSEncoding;
@@ -14,26 +11,23 @@ import org.apache.tsfile.file.metadata.statistics.Statistics;
 import org.apache.tsfile.utils.PublicBAOS;
 import org.apache.tsfile.utils.ReadWriteForEncodingUtils;
 import org.apache.tsfile.write.writer.TsFileIOWriter;
-import org.tukaani.xz.LZMA2Options;
-import org.tukaani.xz.XZOutputStream;
 
-/** Compresses encoded pages and writes them as one chunk. Used once. */
+/** Collects compressed pages and writes them as one chunk. Used once. */
 final class ChunkBuilder {
-  private static final int LZMA2_DICTIONARY_BYTES = 64 << 10;
 
   private final String measurement;
   private final TSDataType type;
   private final TSEncoding encoding;
   private final CompressionType compression;
-  private final Statistics<?> statistics;
+
   private final List<Page> pages = new ArrayList<>();
   private int contentBytes;
 
-  /** The statistics are null for a page without values. */
+  /** The points are null for a page without values. */
   private static final class Page {
     int uncompressedBytes;
     byte[] content;
-    Statistics<?> statistics;
+    PointBatch points;
   }
 
   ChunkBuilder(
@@ -42,44 +36,16 @@ final class ChunkBuilder {
     this.type = type;
     this.encoding = encoding;
     this.compression = compression;
-    this.statistics = Statistics.getStatsByType(type);
   }
 
   /** Adds the page that holds these points, of which there is at least one. */
-  void add(PageBytes encoded, PointBatch points) throws IOException {
+  void add(int uncompressedBytes, byte[] content, PointBatch points) {
     Page page = new Page();
-    page.uncompressedBytes = encoded.length();
-    page.content =
-        compression == CompressionType.UNCOMPRESSED
-            ? Arrays.copyOf(encoded.array(), encoded.length())
-            : compress(encoded);
-    page.statistics = statisticsOf(points);
-    statistics.mergeStatistics(page.statistics);
+    page.uncompressedBytes = uncompressedBytes;
+    page.content = content;
+    page.points = points;
     contentBytes += page.content.length;
     pages.add(page);
-  }
-
-  private byte[] compress(PageBytes encoded) throws IOException {
-    if (compression == CompressionType.LZMA2) {
-      return lzma2(encoded);
-    }
-    ICompressor compressor = ICompressor.getCompressor(compression);
-    if (compression == CompressionType.GZIP) {
-      return compressor.compress(encoded.array(), 0, encoded.length());
-    }
-    byte[] room = new byte[compressor.getMaxBytesForCompression(encoded.length())];
-    return Arrays.copyOf(room, compressor.compress(encoded.array(), 0, encoded.length(), room));
-  }
-
-  /** The library's compressor needs 93 MB of heap for any page, because of its dictionary. */
-  private static byte[] lzma2(PageBytes encoded) throws IOException {
-    var options = new LZMA2Options();
-    options.setDictSize(LZMA2_DICTIONARY_BYTES);
-    var packed = new ByteArrayOutputStream();
-    try (var out = new XZOutputStream(packed, options)) {
-      out.write(encoded.array(), 0, encoded.length());
-    }
-    return packed.toByteArray();
   }
 
   private Statistics<?> statisticsOf(PointBatch points) {
@@ -113,23 +79,32 @@ final class ChunkBuilder {
     return contentBytes;
   }
 
-  /** Writes the chunk. The mask tells plain, time and value chunks apart. */
+  /** Returns the size of one compressed page without its header. */
+  int contentBytes(int page) {
+    return pages.get(page).points == null ? 0 : pages.get(page).content.length;
+  }
+
+  /**
+   * Writes the chunk, which must have a point. The mask tells plain, time and value chunks apart.
+   */
   void writeTo(TsFileIOWriter file, int mask) throws IOException {
-    List<Page> written = statistics.getCount() == 0 ? List.of() : pages;
-    PublicBAOS body = new PublicBAOS(contentBytes + 128 * written.size());
-    for (Page page : written) {
+    Statistics<?> statistics = Statistics.getStatsByType(type);
+    PublicBAOS body = new PublicBAOS(contentBytes + 128 * pages.size());
+    for (Page page : pages) {
       ReadWriteForEncodingUtils.writeUnsignedVarInt(page.uncompressedBytes, body);
-      if (page.statistics != null) {
+      if (page.points != null) {
+        Statistics<?> own = statisticsOf(page.points);
+        statistics.mergeStatistics(own);
         ReadWriteForEncodingUtils.writeUnsignedVarInt(page.content.length, body);
         // A single page has the statistics of its chunk.
-        if (written.size() > 1) {
-          page.statistics.serialize(body);
+        if (pages.size() > 1) {
+          own.serialize(body);
         }
         body.write(page.content);
       }
     }
     file.startFlushChunk(
-        measurement, compression, type, encoding, statistics, body.size(), written.size(), mask);
+        measurement, compression, type, encoding, statistics, body.size(), pages.size(), mask);
     file.writeBytesToStream(body);
     file.endCurrentChunk();
   }

@@ -3,13 +3,17 @@ package io.sluice.storage.tsfile.write;
 import io.sluice.common.iotdb.Version3Writer;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesSpec;
+import io.sluice.storage.tsfile.Definitions;
+import io.sluice.storage.tsfile.DeviceIds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import org.apache.tsfile.file.header.ChunkHeader;
+import org.apache.tsfile.file.metadata.IDeviceID;
 import org.apache.tsfile.file.metadata.statistics.Statistics;
 import org.apache.tsfile.write.writer.TsFileIOWriter;
 
@@ -24,6 +28,9 @@ public final class NewTsFile implements AutoCloseable {
   private static final long INDEX_HEAP_BYTES_MAX =
       Math.min(8 << 20, Runtime.getRuntime().maxMemory() / 64);
 
+  /** With fewer rows, the compact form of a chunk saves too little for its CPU time. */
+  private static final int COMPACT_ROWS_MIN = 128;
+
   private static final int MASK_BITS = 0xC0;
   private static final int PAGES_BITS = 0x3F;
   private static final int SINGLE_PAGE = 5;
@@ -33,6 +40,9 @@ public final class NewTsFile implements AutoCloseable {
   private final ChecksummedOutput output;
   private final TsFileDialect dialect;
   private final TsFileIOWriter writer;
+  private final PageCompressor compressor = new PageCompressor();
+  private final Definitions definitions = new Definitions();
+  private boolean deviceIsCompact;
   private long firstTime = Long.MAX_VALUE;
   private long lastTime = Long.MIN_VALUE;
   private long points;
@@ -75,6 +85,29 @@ public final class NewTsFile implements AutoCloseable {
    */
   public TsFileIOWriter writer() {
     return writer;
+  }
+
+  /** Returns whether so many rows of a series may be stored otherwise than it is defined. */
+  public boolean compacts(long rows) {
+    return dialect == TsFileDialect.COMPACT && rows >= COMPACT_ROWS_MIN;
+  }
+
+  /** Notes that the chunks of the current device do not show its definition. */
+  public void markCompact() {
+    deviceIsCompact = true;
+  }
+
+  PageCompressor compressor() {
+    return compressor;
+  }
+
+  /** Ends the chunk group of a device, which must be its only one in a compact file. */
+  public void endDevice(IDeviceID id, boolean aligned, List<SeriesSpec> series) throws IOException {
+    writer.endChunkGroup();
+    if (deviceIsCompact) {
+      definitions.add(DeviceIds.pathOf(id), Definitions.Device.of(aligned, series));
+    }
+    deviceIsCompact = false;
   }
 
   /**
@@ -146,6 +179,10 @@ public final class NewTsFile implements AutoCloseable {
 
   private SealedFileWriter.Facts finish(boolean durable) throws IOException {
     writer.endFile();
+    if (!definitions.isEmpty()) {
+      ((SpillingWriter) writer).addProperty(Definitions.PROPERTY, definitions.encode());
+    }
+    output.finish();
     if (Files.exists(target)) {
       throw new FileAlreadyExistsException(target.toString());
     }
@@ -167,6 +204,7 @@ public final class NewTsFile implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
+    compressor.close();
     if (!committed) {
       output.release();
       Files.deleteIfExists(temporary);

@@ -32,6 +32,33 @@ final class PageBytes {
     }
   }
 
+  /** Appends the values {@code [from, to)}, each minus {@code offset}, between byte boundaries. */
+  void pack(long[] values, int from, int to, long offset, int width) {
+    align();
+    if (width > Long.SIZE - Byte.SIZE) {
+      for (int i = from; i < to; i++) {
+        bits(values[i] - offset, width);
+      }
+      align();
+      return;
+    }
+    reserve((to - from) * width / Byte.SIZE + 1);
+    byte[] target = bytes;
+    int at = length;
+    long pending = 0;
+    int pendingBits = 0;
+    for (int i = from; i < to; i++) {
+      pending = (pending << width) | (values[i] - offset);
+      for (pendingBits += width; pendingBits >= Byte.SIZE; pendingBits -= Byte.SIZE) {
+        target[at++] = (byte) (pending >>> (pendingBits - Byte.SIZE));
+      }
+    }
+    if (pendingBits > 0) {
+      target[at++] = (byte) (pending << (Byte.SIZE - pendingBits));
+    }
+    length = at;
+  }
+
   private void store(long full) {
     reserve(Long.BYTES);
     LONGS.set(bytes, length, full);

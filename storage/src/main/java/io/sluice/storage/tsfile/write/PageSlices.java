@@ -1,12 +1,34 @@
 package io.sluice.storage.tsfile.write;
 
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.PointBatch;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.apache.tsfile.utils.Binary;
 
 /** Where pages end, and the values of one page as arrays that start at 0. */
 final class PageSlices {
   private PageSlices() {}
+
+  /** Returns the ends of the pages in the chunk that starts at {@code from}. */
+  static List<Integer> ofChunk(
+      int[] sizes, TextLimit limit, int from, int end, int pointsMax, SealOptions options) {
+    List<Integer> pageEnds = new ArrayList<>();
+    int at = from;
+    long bytes = 0;
+    while (at < end
+        && at - from + options.pagePointsMax() <= pointsMax
+        && bytes <= options.chunkBytesMax()) {
+      int pageEnd = end(sizes, limit, at, end, options);
+      for (int i = at; sizes != null && i < pageEnd; i++) {
+        bytes += sizes[i];
+      }
+      at = pageEnd;
+      pageEnds.add(at);
+    }
+    return pageEnds;
+  }
 
   /**
    * The end (exclusive) of the page that starts at {@code from}: at least one point, at most what
@@ -14,17 +36,17 @@ final class PageSlices {
    *
    * @param sizes bytes of each point's text or blob, null for columns of fixed width
    */
-  static int end(int[] sizes, int from, int end, SealOptions options) {
+  private static int end(int[] sizes, TextLimit limit, int from, int end, SealOptions options) {
     int to = Math.min(end, from + options.pagePointsMax());
     if (sizes == null) {
       return to;
     }
     long bytes = 0;
     for (int i = from; i < to; i++) {
-      bytes += sizes[i];
-      if (bytes > options.pageBytesMax() && i > from) {
+      if (i > from && limit.endsBetween(sizes[i - 1], sizes[i], bytes, options.pageBytesMax())) {
         return i;
       }
+      bytes += sizes[i];
     }
     return to;
   }
@@ -50,5 +72,25 @@ final class PageSlices {
     System.arraycopy(points.values(), from, values, 0, to - from);
     return new PointBatch(
         points.type(), Arrays.copyOfRange(points.times(), from, to), values, to - from);
+  }
+
+  /** Returns the points in a time range. */
+  static PointBatch within(PointBatch points, TimeRange times) {
+    return of(
+        points,
+        atOrAfter(points, times.first()),
+        after(points.times(), points.count(), times.last()));
+  }
+
+  /** Returns the number of points before a timestamp. */
+  static int atOrAfter(PointBatch points, long time) {
+    int found = Arrays.binarySearch(points.times(), 0, points.count(), time);
+    return found >= 0 ? found : -found - 1;
+  }
+
+  /** Returns how many of the first {@code count} timestamps are at most {@code time}. */
+  static int after(long[] times, int count, long time) {
+    int found = Arrays.binarySearch(times, 0, count, time);
+    return found >= 0 ? found + 1 : -found - 1;
   }
 }

@@ -3,6 +3,7 @@ package io.sluice.storage.tsfile.write;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesSpec;
 import java.io.IOException;
+import java.util.List;
 
 /** Writes a series of a device that is not aligned, as one or more chunks. */
 public final class PlainChunks {
@@ -15,31 +16,27 @@ public final class PlainChunks {
   /** Writes all of {@code points}, at least one, into the chunk group that is open. */
   public void write(NewTsFile file, SeriesSpec spec, PointBatch points) throws IOException {
     int[] sizes = PageSlices.sizes(points);
-    ValueEncoder encoder = SafeEncoding.encoder(spec, points, file.dialect());
-    String measurement = file.dialect().measurement(spec.measurement());
-    for (int from = 0; from < points.count(); ) {
-      var chunk =
-          new ChunkBuilder(measurement, spec.type(), encoder.encoding(), spec.compression());
-      int lastPageFrom = from + options.chunkPointsMax() - options.pagePointsMax();
-      while (from < points.count()
-          && from <= lastPageFrom
-          && chunk.contentBytes() <= options.chunkBytesMax()) {
-        int to = PageSlices.end(sizes, from, points.count(), options);
+    int from = 0;
+    while (from < points.count()) {
+      List<Integer> pageEnds =
+          PageSlices.ofChunk(
+              sizes,
+              TextLimit.of(points.type()),
+              from,
+              points.count(),
+              options.chunkPointsMax(),
+              options);
+      PointBatch all = PageSlices.of(points, from, pageEnds.get(pageEnds.size() - 1));
+      var chunk = new ChunkEncoder(file, spec, all, all.count());
+      for (int to : pageEnds) {
         PointBatch page = PageSlices.of(points, from, to);
-        chunk.add(encode(page, encoder), page);
+        PageBytes head = new PageBytes();
+        head.appendWithLength(
+            ChunkEncoder.encodeTimes(page.times(), page.count(), chunk.isCompact()));
+        chunk.add(head, page);
         from = to;
       }
-      chunk.writeTo(file.writer(), 0);
+      chunk.write(0);
     }
-    file.count(points.times()[0], points.times()[points.count() - 1], points.count());
-  }
-
-  private static PageBytes encode(PointBatch page, ValueEncoder encoder) throws IOException {
-    PageBytes times = new PageBytes();
-    TwoDiffEncoder.encode(page.times(), page.count(), Long.SIZE, times);
-    PageBytes bytes = new PageBytes();
-    bytes.appendWithLength(times);
-    encoder.encode(page, bytes);
-    return bytes;
   }
 }

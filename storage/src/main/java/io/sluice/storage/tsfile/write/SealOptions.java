@@ -5,10 +5,10 @@ package io.sluice.storage.tsfile.write;
  * cutting and of statistics.
  *
  * @param pagePointsMax points (rows, for an aligned device) in one page at most
- * @param pageBytesMax bytes of one column's texts and blobs in one page, before encoding; a single
- *     value may be larger
+ * @param pageBytesMax bytes of one column's texts and blobs in one page, before encoding; see
+ *     {@link TextLimit} for long values
  * @param chunkPointsMax points (rows) in one chunk at most
- * @param chunkBytesMax a chunk is closed once its encoded pages are larger
+ * @param chunkBytesMax a chunk is closed once its texts and blobs are larger, before encoding
  */
 public record SealOptions(
     int pagePointsMax, int pageBytesMax, int chunkPointsMax, int chunkBytesMax) {

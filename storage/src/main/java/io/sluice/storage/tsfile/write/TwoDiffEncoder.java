@@ -22,14 +22,20 @@ final class TwoDiffEncoder {
         largest = Math.max(largest, difference);
       }
       int width = length == 0 ? 0 : Long.SIZE - Long.numberOfLeadingZeros(largest - smallest);
-      out.bits(length, Integer.SIZE);
-      out.bits(width, Integer.SIZE);
-      out.bits(smallest & mask, bits);
-      out.bits(values[first] & mask, bits);
-      for (int i = 0; width > 0 && i < length; i++) {
-        out.bits(differences[i] - smallest, width);
+      writeHeader(length, width, smallest, values[first], bits, out);
+      if (width > 0) {
+        out.pack(differences, 0, length, smallest, width);
       }
-      out.align();
     }
+  }
+
+  /** Begins a block of {@code length} differences. */
+  static void writeHeader(
+      int length, int width, long smallest, long first, int bits, PageBytes out) {
+    long mask = -1L >>> (Long.SIZE - bits);
+    out.bits(length, Integer.SIZE);
+    out.bits(width, Integer.SIZE);
+    out.bits(smallest & mask, bits);
+    out.bits(first & mask, bits);
   }
 }

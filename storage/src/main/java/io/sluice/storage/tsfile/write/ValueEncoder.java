@@ -20,7 +20,7 @@ import org.apache.tsfile.utils.PublicBAOS;
 record ValueEncoder(TSEncoding encoding, int places) {
   void encode(PointBatch page, PageBytes out) throws IOException {
     Object values = page.values();
-    int bits = values instanceof int[] || values instanceof float[] ? Integer.SIZE : Long.SIZE;
+    int bits = bitsOf(page);
     boolean fraction = SafeEncoding.isFraction(page.type());
     if (encoding == TSEncoding.TS_2DIFF) {
       if (fraction) {
@@ -29,6 +29,8 @@ record ValueEncoder(TSEncoding encoding, int places) {
       TwoDiffEncoder.encode(integers(page), page.count(), bits, out);
     } else if (encoding == TSEncoding.GORILLA && fraction) {
       GorillaEncoder.encode(patterns(page), bits, out);
+    } else if (encoding == TSEncoding.PLAIN && fraction) {
+      out.pack(patterns(page), 0, page.count(), 0, bits);
     } else if (encoding == TSEncoding.RLE && values instanceof boolean[] booleans) {
       int[] flags = new int[page.count()];
       Arrays.setAll(flags, i -> booleans[i] ? 1 : 0);
@@ -40,7 +42,14 @@ record ValueEncoder(TSEncoding encoding, int places) {
     }
   }
 
-  private long[] integers(PointBatch page) {
+  /** Returns the width of the numbers in a page. */
+  static int bitsOf(PointBatch page) {
+    return page.values() instanceof int[] || page.values() instanceof float[]
+        ? Integer.SIZE
+        : Long.SIZE;
+  }
+
+  long[] integers(PointBatch page) {
     if (page.values() instanceof long[] longs) {
       return longs;
     }
@@ -58,16 +67,23 @@ record ValueEncoder(TSEncoding encoding, int places) {
   }
 
   /** Returns the bits of the values, and of the NaN that marks their end. */
-  private static long[] patterns(PointBatch page) {
-    int count = page.count();
-    long[] patterns = new long[count + 1];
-    if (page.values() instanceof float[] floats) {
-      Arrays.setAll(patterns, i -> Float.floatToRawIntBits(i < count ? floats[i] : Float.NaN));
-    } else {
-      double[] doubles = page.doubles();
-      Arrays.setAll(patterns, i -> Double.doubleToRawLongBits(i < count ? doubles[i] : Double.NaN));
+  static long[] patterns(PointBatch page) {
+    long[] patterns = new long[page.count() + 1];
+    for (int i = 0; i < page.count(); i++) {
+      patterns[i] = pattern(page, i);
     }
+    patterns[page.count()] =
+        page.values() instanceof float[]
+            ? Float.floatToRawIntBits(Float.NaN)
+            : Double.doubleToRawLongBits(Double.NaN);
     return patterns;
+  }
+
+  /** Returns the bits of a FLOAT or DOUBLE value. */
+  static long pattern(PointBatch page, int index) {
+    return page.values() instanceof float[] floats
+        ? Integer.toUnsignedLong(Float.floatToRawIntBits(floats[index]))
+        : Double.doubleToRawLongBits(page.doubles()[index]);
   }
 
   private static void dictionary(PointBatch page, PageBytes out) {

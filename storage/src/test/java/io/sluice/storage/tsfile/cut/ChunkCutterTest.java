@@ -85,8 +85,7 @@ class ChunkCutterTest {
                 expected.values().stream().mapToLong(Map::size).sum()));
     assertThat(cutter.series(target).stream().map(SeriesInfo::key))
         .containsExactlyElementsOf(expected.keySet());
-    assertThat(cutter.series(target))
-        .allSatisfy(info -> assertThat(devices.sealed(points)).contains(info));
+    assertThat(cutter.series(target)).allMatch(info -> devices.describes(info, points));
     IndexCheck.chunks(target, expected);
     IndexCheck.rows(target, expected);
   }

@@ -109,7 +109,7 @@ class LargeIndexTest {
       for (String device : DEVICES) {
         DeviceIndex index = DeviceIndex.read(file, DeviceIds.of(device));
         assertThat(index.series()).as(device).hasSize(SERIES);
-        assertThat(index.aligned()).isEqualTo(device.endsWith(".a"));
+        assertThat(index.sharesTimes()).isEqualTo(device.endsWith(".a"));
       }
     }
   }

@@ -58,7 +58,7 @@ public final class IndexCheck {
             Arrays.stream(page).forEach(rows::add);
           }
         }
-        assertThat(rows).isEqualTo(index.aligned() ? times.get(device) : Set.of());
+        assertThat(rows).isEqualTo(index.sharesTimes() ? times.get(device) : Set.of());
       }
     }
   }

@@ -77,7 +77,7 @@ class DecimalChunksTest {
     try (OpenTsFile open = OpenTsFile.open(file)) {
       DeviceIndex index = DeviceIndex.read(open, DeviceIds.of("root.sg.d"));
       DeviceIndex.Series series = index.series().get(0);
-      assertThat(series.spec(open)).as("what a receiver creates").isEqualTo(spec);
+      assertThat(index.spec(open, series)).as("what a receiver creates").isEqualTo(spec);
       ChunkLayout values = ChunkLayout.read(open, ChunkFacts.of(series.chunks().get(0)));
       List<long[]> rows =
           aligned

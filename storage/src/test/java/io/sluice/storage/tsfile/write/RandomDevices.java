@@ -91,25 +91,18 @@ public final class RandomDevices {
         measurement, type, encodings.get(random.nextInt(encodings.size())), codec);
   }
 
-  /** Encodings that give back the very values of a type. */
-  /** The series as a file with these points says them. */
-  public List<SeriesInfo> sealed(Map<SeriesKey, NavigableMap<Long, Object>> points) {
-    return series.stream()
-        .filter(info -> points.containsKey(info.key()))
-        .map(
-            info -> {
-              SeriesSpec spec = info.spec();
-              PointBatch own = batch(spec.type(), points.get(info.key()));
-              return new SeriesInfo(
-                  info.device(),
-                  info.aligned(),
-                  new SeriesSpec(
-                      spec.measurement(),
-                      spec.type(),
-                      SafeEncoding.of(spec, own),
-                      spec.compression()));
-            })
-        .toList();
+  /** Returns whether a file may describe a series so. Its first chunk can have a safer encoding. */
+  public boolean describes(SeriesInfo found, Map<SeriesKey, NavigableMap<Long, Object>> points) {
+    SeriesInfo info =
+        series.stream().filter(one -> one.key().equals(found.key())).findFirst().orElseThrow();
+    SeriesSpec spec = info.spec();
+    TSEncoding safe = SafeEncoding.of(spec, batch(spec.type(), points.get(info.key())));
+    return (found.equals(info) && !SafeEncoding.isFraction(spec.type()))
+        || found.equals(
+            new SeriesInfo(
+                info.device(),
+                info.aligned(),
+                new SeriesSpec(spec.measurement(), spec.type(), safe, spec.compression())));
   }
 
   public static TimeRange span(Map<SeriesKey, NavigableMap<Long, Object>> points) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.storage.point.DeletedRanges;
 import io.sluice.storage.point.PointBatch;
+import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.tsfile.DeviceIds;
@@ -65,7 +66,10 @@ class TsFileSealerTest {
     if (!points.isEmpty()) {
       assertThat(facts.times()).isEqualTo(RandomDevices.span(points));
     }
-    assertThat(new ChunkCutter(options).series(file)).isEqualTo(devices.sealed(points));
+    assertThat(new ChunkCutter(options).series(file))
+        .allMatch(info -> devices.describes(info, points))
+        .extracting(SeriesInfo::key)
+        .containsExactlyElementsOf(points.keySet());
   }
 
   @ParameterizedTest

@@ -252,12 +252,16 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
       return;
     }
     admitted = true;
-    OptionalInt negotiated = Opening.OURS.negotiate(opening);
+    Opening ours =
+        host.cluster().acceptsCompactFiles()
+            ? Opening.OURS
+            : new Opening(Opening.VERSION_MIN, Opening.VERSION_6);
+    OptionalInt negotiated = ours.negotiate(opening);
     if (negotiated.isEmpty()) {
       refuse(
           Refusal.VERSION,
           "no common sync protocol version: the sender supports %s and the receiver %s. Upgrade the older cluster."
-              .formatted(opening.versions(), Opening.OURS.versions()));
+              .formatted(opening.versions(), ours.versions()));
       return;
     }
     version = negotiated.getAsInt();

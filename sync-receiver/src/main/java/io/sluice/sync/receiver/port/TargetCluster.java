@@ -67,6 +67,11 @@ public interface TargetCluster {
     return true;
   }
 
+  /** Returns whether all nodes can use compact TsFiles. Does not block. */
+  default boolean acceptsCompactFiles() {
+    return true;
+  }
+
   /** Returns how far the scheduled backups have come. Does not block. */
   default BackupRounds backups() {
     return BackupRounds.NONE;

@@ -136,7 +136,7 @@ final class OpenChangesets {
         post.accept(
             new FeedEvent.OpenedEmpty(token, range.start(), range.end(), epoch, range.cutBy()));
       } else {
-        opened(token, range, epoch, forReceiver(range.file().get()));
+        opened(token, range, epoch, forReceiver(range.file().get(), version));
       }
     } catch (IOException | RuntimeException | Error e) {
       LOG.warn("pipe {} {}: a range cannot be opened", pipe.name(), region.id(), e);
@@ -194,14 +194,22 @@ final class OpenChangesets {
     }
   }
 
-  /** Replaces the changeset by a copy with the pipe's prefix, if the pipe has one. */
-  private ChangesetFile forReceiver(ChangesetFile changeset) throws IOException {
+  /**
+   * Replaces the changeset by a copy if the pipe has a prefix, or if the receiver cannot use it.
+   */
+  private ChangesetFile forReceiver(ChangesetFile changeset, int version) throws IOException {
     PathPrefix prefix = pipe.scope().prefix();
-    if (prefix.isNone()) {
-      return changeset;
-    }
-    try (changeset) {
-      return changeset.withPrefix(prefix);
+    boolean unchanged = false;
+    try {
+      if (version < Opening.VERSION_7 && changeset.isCompact()) {
+        return changeset.expanded(prefix);
+      }
+      unchanged = prefix.isNone();
+      return unchanged ? changeset : changeset.withPrefix(prefix);
+    } finally {
+      if (!unchanged) {
+        changeset.close();
+      }
     }
   }
 

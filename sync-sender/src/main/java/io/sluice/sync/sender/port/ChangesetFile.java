@@ -34,6 +34,16 @@ public interface ChangesetFile extends AutoCloseable {
     throw new IOException("cannot add a prefix to " + path());
   }
 
+  /** Returns whether this is a compact TsFile, which needs protocol version 7. May block. */
+  default boolean isCompact() throws IOException {
+    return false;
+  }
+
+  /** Like {@link #withPrefix}, for a compact file and a receiver that cannot use one. */
+  default ChangesetFile expanded(PathPrefix prefix) throws IOException {
+    throw new IOException("cannot expand " + path());
+  }
+
   /** Returns the deletion that this file describes, or nothing if it has points. May block. */
   default Optional<DeletedPoints> deletion() throws IOException {
     return Optional.empty();

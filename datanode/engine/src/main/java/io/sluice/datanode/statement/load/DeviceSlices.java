@@ -52,7 +52,7 @@ final class DeviceSlices {
 
   /** Visits all pages of a device that are not entirely deleted. */
   static void forEach(ForeignDevice device, Visitor visitor) throws StatusException, IOException {
-    if (device.aligned()) {
+    if (device.sharesTimes()) {
       new DeviceSlices(device, visitor).visitAligned();
     } else {
       device.forEachRun(

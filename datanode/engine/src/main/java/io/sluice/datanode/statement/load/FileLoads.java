@@ -227,7 +227,7 @@ public final class FileLoads {
             deletions.read(path),
             memory.bytesMax(),
             device -> {
-              if (attaches && !differing.contains(device.path())) {
+              if (attaches && !device.isCompact() && !differing.contains(device.path())) {
                 points.copy(device, copies);
               } else {
                 device.forEachRun(points::write);

@@ -6,6 +6,7 @@ import io.sluice.storage.point.DeletedRanges;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
+import io.sluice.storage.tsfile.Definitions;
 import io.sluice.storage.tsfile.read.ChunkFacts;
 import io.sluice.storage.tsfile.read.ChunkLayout;
 import io.sluice.storage.tsfile.read.CorruptFileException;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongFunction;
 import org.apache.tsfile.enums.TSDataType;
@@ -29,6 +31,7 @@ final class ForeignDevice {
   private final OpenTsFile file;
   private final IndexWalk.Device index;
   private final String path;
+  private final Optional<Definitions.Device> definition;
   private final List<Chunk> chunks = new ArrayList<>();
   private final Map<ChunkFacts, ChunkLayout> timeLayouts = new HashMap<>();
 
@@ -46,10 +49,12 @@ final class ForeignDevice {
     void visit(PageRun run) throws StatusException, IOException;
   }
 
-  ForeignDevice(OpenTsFile file, IndexWalk.Device index, Modifications modifications)
+  ForeignDevice(
+      OpenTsFile file, IndexWalk.Device index, Definitions definitions, Modifications modifications)
       throws StatusException, IOException {
     this.file = file;
     this.index = index;
+    this.definition = definitions.of(index.path());
     this.path = LegalPath.of(index.path());
     Set<String> measurements = new HashSet<>();
     for (IndexWalk.Series series : index.series()) {
@@ -77,8 +82,13 @@ final class ForeignDevice {
     return path;
   }
 
-  boolean aligned() {
+  boolean sharesTimes() {
     return !index.times().isEmpty();
+  }
+
+  /** Returns whether the chunks differ from the definitions, so that they cannot be copied. */
+  boolean isCompact() {
+    return definition.isPresent();
   }
 
   /** Returns the chunks in the order in which they were written; a later one wins. */
@@ -105,7 +115,7 @@ final class ForeignDevice {
           "the chunk at offset %s is not of %s.%s"
               .formatted(chunk.facts().offset(), path, chunk.measurement()));
     }
-    ChunkLayout times = aligned() ? layoutOf(timesOf(chunk)) : null;
+    ChunkLayout times = sharesTimes() ? layoutOf(timesOf(chunk)) : null;
     if (times != null && times.pages().size() != values.pages().size()) {
       throw noTimes(chunk);
     }
@@ -114,7 +124,16 @@ final class ForeignDevice {
       throw new CorruptFileException(
           file.path(), "a page for the chunk at offset " + chunk.facts().offset() + " has no rows");
     }
-    SeriesInfo series = new SeriesInfo(path, aligned(), spec(chunk.measurement(), header));
+    SeriesInfo series =
+        definition
+            .map(
+                device ->
+                    new SeriesInfo(
+                        path,
+                        device.aligned(),
+                        device.spec(chunk.measurement(), header.getDataType())))
+            .orElseGet(
+                () -> new SeriesInfo(path, sharesTimes(), spec(chunk.measurement(), header)));
     return new PageRun(file, series, values, times, chunk.deleted());
   }
 

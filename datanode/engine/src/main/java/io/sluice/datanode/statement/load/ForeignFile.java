@@ -2,6 +2,7 @@ package io.sluice.datanode.statement.load;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.storage.tsfile.Definitions;
 import io.sluice.storage.tsfile.read.IndexWalk;
 import io.sluice.storage.tsfile.read.OpenTsFile;
 import java.io.IOException;
@@ -28,12 +29,13 @@ final class ForeignFile {
       throws StatusException, IOException {
     try (OpenTsFile file = OpenTsFile.open(path)) {
       IndexWalk walk = IndexWalk.start(file, indexBytesMax);
+      Definitions definitions = walk.definitions();
       boolean anyTree = false;
       String table = null;
       for (IndexWalk.Device device = walk.next(); device != null; device = walk.next()) {
         if (device.path().startsWith("root.")) {
           anyTree = true;
-          visitor.visit(new ForeignDevice(file, device, modifications));
+          visitor.visit(new ForeignDevice(file, device, definitions, modifications));
         } else {
           table = device.path();
         }

@@ -149,6 +149,11 @@ public final class CatalogTargets implements TargetCluster {
   }
 
   @Override
+  public boolean acceptsCompactFiles() {
+    return regions.features().supports(Feature.COMPACT_FILES);
+  }
+
+  @Override
   public TargetHistory history() {
     return new CatalogHistory(regions, scale.get());
   }

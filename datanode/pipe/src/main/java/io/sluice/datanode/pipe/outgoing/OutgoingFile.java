@@ -5,6 +5,7 @@ import io.sluice.common.sync.StoredSeries;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.tsfile.cut.ChunkCutter;
 import io.sluice.storage.tsfile.cut.TsFileCutter;
+import io.sluice.storage.tsfile.read.OpenTsFile;
 import io.sluice.storage.tsfile.write.SealOptions;
 import io.sluice.storage.tsfile.write.SealedFileWriter;
 import io.sluice.storage.tsfile.write.TsFileDialect;
@@ -26,6 +27,18 @@ public record OutgoingFile(Path path, long lengthBytes, int crc32c) implements C
   /** Copies the chunks of this TsFile without decoding them (ADR 49). */
   @Override
   public ChangesetFile withPrefix(PathPrefix prefix) throws IOException {
+    return copy(TsFileDialect.COMPACT, prefix);
+  }
+
+  @Override
+  public boolean isCompact() throws IOException {
+    try (OpenTsFile file = OpenTsFile.open(path)) {
+      return !file.definitions().isEmpty();
+    }
+  }
+
+  @Override
+  public ChangesetFile expanded(PathPrefix prefix) throws IOException {
     return copy(TsFileDialect.SLUICE, prefix);
   }
 
