@@ -1,16 +1,14 @@
 package io.sluice.storage.rollup;
 
 import io.sluice.common.time.TimeRange;
-import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.apache.tsfile.enums.TSDataType;
 
 /**
  * Encodes and decodes a <i>segment</i>, the buckets of one series in one TsFile. Each field is
- * stored as its difference from a prediction, and omitted if that is 0. Both directions run {@link
- * #code}, so they make the same predictions. Not thread-safe.
+ * stored as its difference from a prediction. Both directions run {@link #code}, so they make the
+ * same predictions. Not thread-safe.
  */
 public abstract class BucketCoder {
   /** The positions are stored. */
@@ -30,7 +28,15 @@ public abstract class BucketCoder {
    */
   private static final double[] FACTORS = {0, 1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6};
 
-  private static final int SCALE_BITS = 3;
+  /** The scale of values that are stored as the 32 bits of a float. */
+  private static final int FLOAT_SCALE = FACTORS.length;
+
+  private static final int SCALE_BITS = 4;
+
+  /** The decreases that need no size: none, several, and the only one of a boolean. */
+  private static final List<Double> USUAL_FALLS = List.of(0.0, Double.NaN, 1.0);
+
+  private static final int SEVERAL_FALLS = 1;
 
   private final TSDataType type;
 
@@ -41,6 +47,7 @@ public abstract class BucketCoder {
   private long count;
   private int form;
   private long lastCode;
+  private int fallKind;
   private Bucket.Steps steps = NO_STEPS;
 
   private BucketCoder(TSDataType type) {
@@ -55,20 +62,29 @@ public abstract class BucketCoder {
    * Writes or reads the next field, and returns its value.
    *
    * @param actual ignored by a reader
-   * @param shifted whether the trailing zero bits of the difference are stored as their number
    */
-  abstract long field(long predicted, long actual, boolean shifted);
+  abstract long integer(long predicted, long actual);
 
-  private long integer(long predicted, long actual) {
-    return field(predicted, actual, /* shifted= */ false);
+  private double pattern(double predicted, double actual) {
+    return Double.longBitsToDouble(
+        integer(Double.doubleToLongBits(predicted), Double.doubleToLongBits(actual)));
   }
 
-  private double fraction(double predicted, double actual) {
-    return Double.longBitsToDouble(
-        field(
-            Double.doubleToLongBits(predicted),
-            Double.doubleToLongBits(actual),
-            /* shifted= */ true));
+  /** A total of values is close to a multiple of their resolution, which is {@code 1 / factor}. */
+  private double total(double predicted, double actual, double factor) {
+    long units = integer((long) Math.rint(predicted * factor), (long) Math.rint(actual * factor));
+    return pattern(factor == 0 ? predicted : (double) units / factor, actual);
+  }
+
+  /** Returns 0 for values that use all bits of a double. */
+  private double factorOf(int scale, long least, long greatest) {
+    if (scale != FLOAT_SCALE) {
+      return Bucket.isFloating(type) ? FACTORS[scale] : 1;
+    }
+    int one = Math.getExponent(Double.longBitsToDouble(least));
+    int other = Math.getExponent(Double.longBitsToDouble(greatest));
+    int exponent = Math.max(Math.min(one, other), Math.max(one, other) - 4);
+    return Math.scalb(1.0, 23 - Math.max(exponent, Float.MIN_EXPONENT));
   }
 
   final Bucket code(Bucket given, int scale) {
@@ -94,21 +110,31 @@ public abstract class BucketCoder {
     long first = toValue(firstCode, scale);
     long last = toValue(lastCode, scale);
     double start = Bucket.number(type, first);
+    double end = Bucket.number(type, last);
+    double factor = factorOf(scale, least, greatest);
     long sum =
         Bucket.isFloating(type)
             ? Double.doubleToLongBits(
-                fraction(start * (double) count, Double.longBitsToDouble(given.sum())))
-            : integer(first * count, given.sum());
+                total(
+                    (start + end) / 2 * (double) count,
+                    Double.longBitsToDouble(given.sum()),
+                    factor))
+            : integer((first + last) * count / 2, given.sum());
     if (detail != Bucket.Detail.STEPS) {
       return new Bucket(detail, times, count, first, last, least, greatest, sum, null);
     }
     Bucket.Steps actual = given.steps() == null ? NO_STEPS : given.steps();
-    steps =
-        new Bucket.Steps(
-            fraction(start * (double) span, actual.area()),
-            integer(steps.longestGap(), actual.longestGap()),
-            fraction(Bucket.number(type, last) - start, actual.increase()),
-            fraction(steps.fall(), actual.fall()));
+    double evenArea =
+        (Bucket.number(type, sum) - end) * ((double) span / (double) Math.max(1, count - 1));
+    fallKind = (int) integer(fallKind, USUAL_FALLS.indexOf(actual.fall()));
+    double area = total(evenArea, actual.area(), factor);
+    long longestGap = integer(steps.longestGap(), actual.longestGap());
+    double increase =
+        total(
+            fallKind == SEVERAL_FALLS ? steps.increase() : end - start, actual.increase(), factor);
+    double fall =
+        fallKind >= 0 ? USUAL_FALLS.get(fallKind) : total(start - end, actual.fall(), factor);
+    steps = new Bucket.Steps(area, longestGap, increase, fall);
     return new Bucket(detail, times, count, first, last, least, greatest, sum, steps);
   }
 
@@ -118,26 +144,26 @@ public abstract class BucketCoder {
 
   /** Returns a scale that keeps every bit of the values, preferably the previous one. */
   final int scaleOf(Bucket bucket) {
-    for (int i = 0; type == TSDataType.DOUBLE && i < FACTORS.length; i++) {
-      int scale = (scale() + i) % FACTORS.length;
+    for (int i = 0; type == TSDataType.DOUBLE && i <= FLOAT_SCALE; i++) {
+      int scale = i == 0 ? scale() : i;
       if (scale > 0
           && LongStream.of(bucket.first(), bucket.last(), bucket.least(), bucket.greatest())
               .allMatch(value -> toValue(toCode(value, scale), scale) == value)) {
         return scale;
       }
     }
-    return 0;
+    return type == TSDataType.FLOAT ? FLOAT_SCALE : 0;
   }
 
-  private long toCode(long value, int scale) {
-    if (type == TSDataType.FLOAT) {
+  private static long toCode(long value, int scale) {
+    if (scale == FLOAT_SCALE) {
       return Float.floatToRawIntBits((float) Double.longBitsToDouble(value));
     }
     return scale == 0 ? value : Math.round(Double.longBitsToDouble(value) * FACTORS[scale]);
   }
 
-  private long toValue(long code, int scale) {
-    if (type == TSDataType.FLOAT) {
+  private static long toValue(long code, int scale) {
+    if (scale == FLOAT_SCALE) {
       return Double.doubleToRawLongBits(Float.intBitsToFloat((int) code));
     }
     return scale == 0 ? code : Double.doubleToRawLongBits((double) code / FACTORS[scale]);
@@ -145,38 +171,21 @@ public abstract class BucketCoder {
 
   /** Builds a segment from buckets in ascending order. */
   public static final class Encoder extends BucketCoder {
-    private final ByteArrayOutputStream segment = new ByteArrayOutputStream();
-    private final ByteArrayOutputStream differences = new ByteArrayOutputStream();
-    private long mask;
-    private int fields;
+    private final FieldBits.Writer segment;
 
     public Encoder(TSDataType type) {
       super(type);
-      segment.write(type.serialize());
+      segment = new FieldBits.Writer(type.serialize());
     }
 
     public void add(Bucket bucket) {
-      mask = 0;
-      fields = 0;
-      differences.reset();
+      segment.beginRecord();
       code(bucket, scaleOf(bucket));
-      Varints.write(segment, mask);
-      segment.writeBytes(differences.toByteArray());
     }
 
     @Override
-    long field(long predicted, long actual, boolean shifted) {
-      long difference = actual - predicted;
-      if (difference != 0) {
-        mask |= 1L << fields;
-        if (shifted) {
-          int zeros = Long.numberOfTrailingZeros(difference);
-          differences.write(zeros);
-          difference >>= zeros;
-        }
-        Varints.writeSigned(differences, difference);
-      }
-      fields++;
+    long integer(long predicted, long actual) {
+      segment.write(actual - predicted);
       return actual;
     }
 
@@ -185,38 +194,27 @@ public abstract class BucketCoder {
     }
 
     public byte[] toSegment() {
-      return segment.toByteArray();
+      return segment.toBytes();
     }
   }
 
   /** Reads a segment whose checksum has been verified. */
   public static final class Decoder extends BucketCoder {
-    private final ByteBuffer segment;
-    private long mask;
+    private final FieldBits.Reader segment;
 
     public Decoder(byte[] segment) {
       super(TSDataType.deserialize(segment[0]));
-      this.segment = ByteBuffer.wrap(segment, 1, segment.length - 1);
+      this.segment = new FieldBits.Reader(segment);
     }
 
     /** Returns the next bucket, or null at the end. */
     public Bucket next() {
-      if (!segment.hasRemaining()) {
-        return null;
-      }
-      mask = Varints.read(segment);
-      return code(BLANK, 0);
+      return segment.nextRecord() ? code(BLANK, 0) : null;
     }
 
     @Override
-    long field(long predicted, long actual, boolean shifted) {
-      boolean stored = (mask & 1) != 0;
-      mask >>>= 1;
-      if (!stored) {
-        return predicted;
-      }
-      int zeros = shifted ? segment.get() : 0;
-      return predicted + (Varints.readSigned(segment) << zeros);
+    long integer(long predicted, long actual) {
+      return predicted + segment.read();
     }
   }
 }

@@ -24,7 +24,7 @@ public final class Rollup {
   /** The most TsFiles that one rollup describes. */
   public static final int INPUTS_MAX = Long.SIZE;
 
-  static final int VERSION = 1;
+  static final int VERSION = 2;
 
   /** The ID of the rollup, the length of its footer, and the version. */
   static final int TRAILER_BYTES = Long.BYTES + 2 * Integer.BYTES;

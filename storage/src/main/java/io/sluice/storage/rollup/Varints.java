@@ -31,15 +31,6 @@ final class Varints {
     return Math.toIntExact(read(in));
   }
 
-  static void writeSigned(ByteArrayOutputStream out, long value) {
-    write(out, (value << 1) ^ (value >> 63));
-  }
-
-  static long readSigned(ByteBuffer in) {
-    long zigzag = read(in);
-    return (zigzag >>> 1) ^ -(zigzag & 1);
-  }
-
   static void writeBytes(ByteArrayOutputStream out, byte[] bytes) {
     write(out, bytes.length);
     out.writeBytes(bytes);
