@@ -2,7 +2,6 @@ package io.sluice.storage.read;
 
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
-import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.tsfile.write.SealedFileWriter;
@@ -11,28 +10,38 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
-import org.apache.tsfile.block.column.Column;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
-import org.apache.tsfile.utils.Binary;
 
 /** Writes scanned rows to a TsFile in parts, so that no series is in memory as a whole. */
 public final class ScanWriter {
-  /** Rows of a device that are written at a time. */
-  private static final int STRETCH_ROWS = 50_000;
+  /** The approximate heap for the points of a device that are written at a time. */
+  private static final int STRETCH_BYTES = 12 << 20;
 
-  /** A device with many series is written in fewer rows at a time, which bounds the memory. */
-  private static final int STRETCH_VALUES = 1_000_000;
+  /**
+   * So many series of a device that is not aligned are scanned together. Rows of more series would
+   * be mostly empty if their timestamps differ, and would give each series short chunks.
+   */
+  private static final int SCANNED_SERIES_MAX = 8;
 
   private ScanWriter() {}
 
   /** Series of one device, and the wanted times. */
-  public record Wanted(List<SeriesInfo> series, TimeRange times) {}
+  public record Wanted(List<SeriesInfo> series, TimeRange times) {
+    private Stream<Wanted> scans() {
+      int width =
+          series.stream().anyMatch(SeriesInfo::aligned) ? series.size() : SCANNED_SERIES_MAX;
+      return IntStream.iterate(0, first -> first < series.size(), first -> first + width)
+          .mapToObj(first -> series.subList(first, Math.min(series.size(), first + width)))
+          .map(some -> new Wanted(some, times));
+    }
+  }
 
   /** Reads the rows of one device. */
   @FunctionalInterface
@@ -46,7 +55,8 @@ public final class ScanWriter {
    */
   public static Optional<SealedFileWriter.Facts> write(
       SealedFileWriter writer, Rows from, List<Wanted> wanted, Path target) throws IOException {
-    try (Stretches stretches = new Stretches(from, wanted.iterator())) {
+    try (Stretches stretches =
+        new Stretches(from, wanted.stream().flatMap(Wanted::scans).iterator())) {
       if (!stretches.hasNext()) {
         return Optional.empty();
       }
@@ -102,40 +112,21 @@ public final class ScanWriter {
     }
 
     private DevicePoints stretch() throws StatusException {
-      List<TsBlock> blocks = new ArrayList<>();
-      int count = 0;
-      TsBlock block = rows.next();
-      while (block != null) {
-        blocks.add(block);
-        count += block.getPositionCount();
-        boolean full = count >= STRETCH_ROWS || (long) count * series.size() >= STRETCH_VALUES;
-        block = full ? null : rows.next();
-      }
-      if (count == 0) {
-        return null;
-      }
-      List<SealedFileWriter.Column> columns = new ArrayList<>();
-      for (int i = 0; i < series.size(); i++) {
-        columns.add(new SealedFileWriter.Column(series.get(i).spec(), points(blocks, i, count)));
-      }
-      return new DevicePoints(series.get(0).device(), series.get(0).aligned(), columns);
-    }
-
-    private PointBatch points(List<TsBlock> blocks, int column, int rowsMax) {
-      TSDataType type = series.get(column).spec().type();
-      long[] pointTimes = new long[rowsMax];
-      Object values = PointBatch.newValues(type, rowsMax);
-      int count = 0;
-      for (TsBlock block : blocks) {
-        Column from = block.getColumn(column);
-        for (int row = 0; row < block.getPositionCount(); row++) {
-          if (!from.isNull(row)) {
-            pointTimes[count] = block.getTimeByIndex(row);
-            set(values, count++, from, row);
-          }
+      List<ScannedPoints> points =
+          series.stream().map(info -> new ScannedPoints(info.spec())).toList();
+      long bytes = 0;
+      TsBlock block;
+      while (bytes < STRETCH_BYTES && (block = rows.next()) != null) {
+        for (int column = 0; column < points.size(); column++) {
+          bytes += points.get(column).add(block, column);
         }
       }
-      return new PointBatch(type, pointTimes, values, count);
+      return bytes == 0
+          ? null
+          : new DevicePoints(
+              series.get(0).device(),
+              series.get(0).aligned(),
+              points.stream().map(ScannedPoints::column).toList());
     }
 
     @Override
@@ -154,22 +145,6 @@ public final class ScanWriter {
         rows.close();
         rows = null;
       }
-    }
-  }
-
-  private static void set(Object values, int at, Column from, int row) {
-    if (values instanceof double[] doubles) {
-      doubles[at] = from.getDouble(row);
-    } else if (values instanceof float[] floats) {
-      floats[at] = from.getFloat(row);
-    } else if (values instanceof long[] longs) {
-      longs[at] = from.getLong(row);
-    } else if (values instanceof int[] ints) {
-      ints[at] = from.getInt(row);
-    } else if (values instanceof boolean[] booleans) {
-      booleans[at] = from.getBoolean(row);
-    } else {
-      ((Binary[]) values)[at] = from.getBinary(row);
     }
   }
 }

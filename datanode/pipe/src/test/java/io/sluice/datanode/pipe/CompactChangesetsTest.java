@@ -1,7 +1,10 @@
 package io.sluice.datanode.pipe;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.sluice.common.rpc.PipeOperation;
+import io.sluice.common.sync.PipeSelection;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
@@ -21,10 +24,13 @@ import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.file.metadata.IDeviceID;
 import org.apache.tsfile.file.metadata.enums.CompressionType;
 import org.apache.tsfile.file.metadata.enums.TSEncoding;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A cluster has compact files only if all its nodes can merge them. */
+@Tag("pipes")
 class CompactChangesetsTest extends ConnectedClusters {
   private static final List<SeriesSpec> COLUMNS =
       Stream.of("a", "b", "c")
@@ -43,6 +49,34 @@ class CompactChangesetsTest extends ConnectedClusters {
   void theReceiverGetsALayoutThatItCanUse(int edgeLevel, int cloudLevel) throws Exception {
     edge.restartAtLevel(edgeLevel);
     cloud.restartAtLevel(cloudLevel);
+    fillEdge();
+
+    run(1);
+
+    awaitEqual();
+    checkFiles(edge, edgeLevel == 6);
+    checkFiles(cloud, edgeLevel == 6 && cloudLevel == 6);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {5, 6})
+  void theHistoryOfAWiderSelectionIsCompactToo(int cloudLevel) throws Exception {
+    cloud.restartAtLevel(cloudLevel);
+    fillEdge();
+    scope = scope.with(PipeSelection.from(Long.MAX_VALUE));
+    run(1);
+    await()
+        .atMost(PATIENCE)
+        .until(() -> edge.pipes().reports().stream().anyMatch(feed -> feed.position() > 0));
+
+    scope = scope.alteredTo(PipeSelection.ALL);
+    operate(PipeOperation.ALTER, 1);
+
+    awaitEqual();
+    checkFiles(cloud, cloudLevel == 6);
+  }
+
+  private void fillEdge() throws Exception {
     var random = new Random(1);
     for (String device : List.of("root.line.oven", "root.line.pump", "root.line.fan")) {
       edge.write(
@@ -60,12 +94,6 @@ class CompactChangesetsTest extends ConnectedClusters {
           device);
     }
     edge.flush();
-
-    run(1);
-
-    awaitEqual();
-    checkFiles(edge, edgeLevel == 6);
-    checkFiles(cloud, edgeLevel == 6 && cloudLevel == 6);
   }
 
   private static void checkFiles(PipeNode node, boolean compact) throws IOException {

@@ -5,6 +5,7 @@ import io.sluice.storage.point.DeletedRanges;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.tsfile.DeviceIds;
+import io.sluice.storage.tsfile.merge.TsFileConverter;
 import io.sluice.storage.tsfile.read.DeviceIndex;
 import io.sluice.storage.tsfile.read.OpenTsFile;
 import io.sluice.storage.tsfile.write.NewTsFile;
@@ -78,6 +79,15 @@ public final class ChunkCutter implements TsFileCutter {
       for (Map.Entry<IDeviceID, IDeviceID> device : sourceIds.entrySet()) {
         copyDevice(in, device.getValue(), out, device.getKey(), firstTime, hidden);
       }
+      return out.points() == 0 ? Optional.empty() : Optional.of(out.commitWithoutSync());
+    }
+  }
+
+  @Override
+  public Optional<SealedFileWriter.Facts> compactCopy(
+      Path source, Path target, Function<SeriesKey, List<TimeRange>> hidden) throws IOException {
+    try (NewTsFile out = new NewTsFile(target, TsFileDialect.COMPACT)) {
+      TsFileConverter.encodeAgain(source, out, hidden, options);
       return out.points() == 0 ? Optional.empty() : Optional.of(out.commitWithoutSync());
     }
   }

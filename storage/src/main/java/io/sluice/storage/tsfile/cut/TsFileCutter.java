@@ -64,6 +64,12 @@ public interface TsFileCutter {
       Function<SeriesKey, List<TimeRange>> hidden)
       throws IOException;
 
+  /**
+   * Makes a temporary copy in which all points are encoded again, in the smallest layout (ADR 105).
+   */
+  Optional<SealedFileWriter.Facts> compactCopy(
+      Path source, Path target, Function<SeriesKey, List<TimeRange>> hidden) throws IOException;
+
   /** What the file holds, from its index. */
   Contents contents(Path file) throws IOException;
 

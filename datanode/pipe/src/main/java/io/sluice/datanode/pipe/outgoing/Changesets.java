@@ -20,6 +20,7 @@ import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.tsfile.cut.TsFileCutter;
+import io.sluice.storage.tsfile.write.SealedFileWriter;
 import io.sluice.sync.sender.port.ChangesetFile;
 import io.sluice.sync.sender.port.ReadyRange;
 import io.sluice.sync.sender.port.ReadyRows;
@@ -33,7 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.UnaryOperator;
 
 /** Produces the content of the changesets that the {@link Planner} has chosen. Thread-safe. */
 final class Changesets {
@@ -159,38 +159,32 @@ final class Changesets {
   private Optional<ChangesetFile> history(
       Plan.Send plan, RegionView view, Plan.History history, OverwrittenPoints overwritten)
       throws IOException, StatusException {
-    Path target = fresh(plan);
-    Optional<OutgoingFile> written =
-        histories
-            .write(view, history, plan.end(), target)
-            .map(facts -> new OutgoingFile(target, facts.lengthBytes(), facts.crc32c()));
-    if (written.isEmpty()
-        || (!overwritten.possible()
-            && view.files().stream().map(SealedFile::route).allMatch(history.routes()))) {
-      return written.map(file -> file);
+    Path scanned = fresh(plan);
+    Optional<SealedFileWriter.Facts> facts = histories.write(view, history, plan.end(), scanned);
+    if (facts.isEmpty()) {
+      return Optional.empty();
     }
-    try (OutgoingFile all = written.get()) {
+    try (var all = new OutgoingFile(scanned, facts.get().lengthBytes(), facts.get().crc32c())) {
       Map<SeriesKey, List<TimeRange>> replaced = new HashMap<>();
-      for (SeriesInfo series : cutter.series(all.path())) {
-        List<TimeRange> times =
-            new ArrayList<>(histories.replaced(view, history, plan.end(), series));
-        times.addAll(
-            overwritten.in(
-                ViewPart.ofRanges(view, 0, plan.end()),
-                series,
-                history.filter().times(),
-                view.hidden(series.key())));
-        replaced.put(series.key(), times);
+      if (overwritten.possible()
+          || !view.files().stream().map(SealedFile::route).allMatch(history.routes())) {
+        for (SeriesInfo series : cutter.series(all.path())) {
+          List<TimeRange> times =
+              new ArrayList<>(histories.replaced(view, history, plan.end(), series));
+          times.addAll(
+              overwritten.in(
+                  ViewPart.ofRanges(view, 0, plan.end()),
+                  series,
+                  history.filter().times(),
+                  view.hidden(series.key())));
+          replaced.put(series.key(), times);
+        }
       }
+      // A scan writes a device in parts, so it cannot choose one layout for all of them.
       Path rest = fresh(plan);
       return cutter
-          .temporaryCopy(
-              all.path(),
-              rest,
-              UnaryOperator.identity(),
-              Long.MIN_VALUE,
-              key -> replaced.getOrDefault(key, List.of()))
-          .map(facts -> new OutgoingFile(rest, facts.lengthBytes(), facts.crc32c()));
+          .compactCopy(all.path(), rest, key -> replaced.getOrDefault(key, List.of()))
+          .map(copy -> new OutgoingFile(rest, copy.lengthBytes(), copy.crc32c()));
     }
   }
 
