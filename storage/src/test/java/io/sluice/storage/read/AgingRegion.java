@@ -18,6 +18,7 @@ import io.sluice.storage.tsfile.read.SealedFileReader;
 import io.sluice.storage.tsfile.write.RandomDevices;
 import io.sluice.storage.tsfile.write.SealOptions;
 import io.sluice.storage.tsfile.write.SealedFileWriter;
+import io.sluice.storage.tsfile.write.TsFileDialect;
 import io.sluice.storage.tsfile.write.TsFileSealer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -43,6 +44,7 @@ final class AgingRegion implements AutoCloseable {
   private final List<Long> widths;
   private final SealOptions options;
   private int written;
+  TsFileDialect dialect = TsFileDialect.SLUICE;
   Rollups rollups;
   SealedFileReader files = new SealedFileReader(ReadCacheOptions.DEFAULT);
   MergingRegionReader reader;
@@ -85,11 +87,13 @@ final class AgingRegion implements AutoCloseable {
                                 Bucket.isFloating(series.type())
                                     ? TSEncoding.GORILLA
                                     : TSEncoding.PLAIN,
-                                CompressionType.UNCOMPRESSED),
+                                dialect == TsFileDialect.COMPACT
+                                    ? CompressionType.SNAPPY
+                                    : CompressionType.UNCOMPRESSED),
                             RandomDevices.batch(series.type(), points.get(series)))));
     Path path = view.directory.resolve(++written + ".tsfile");
     SealedFileWriter.Facts facts =
-        new TsFileSealer(options)
+        new TsFileSealer(options, () -> dialect)
             .write(
                 path,
                 devices.entrySet().stream()

@@ -13,6 +13,7 @@ import io.sluice.storage.rollup.MergedRollups;
 import io.sluice.storage.rollup.Rollup;
 import io.sluice.storage.rollup.RollupSet;
 import io.sluice.storage.tsfile.write.SealOptions;
+import io.sluice.storage.tsfile.write.TsFileDialect;
 import io.sluice.storage.upkeep.NewRollup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -102,13 +103,14 @@ class RollupHistoryTest {
 
   private void changePoints(AgingRegion region, int index) throws IOException {
     long earlier = random.nextInt(index) + 1L;
+    region.dialect = any(List.of(TsFileDialect.SLUICE, TsFileDialect.COMPACT));
     switch (random.nextInt(10)) {
       case 0 -> region.remove(earlier);
       case 1 -> region.seal(earlier, points(earlier));
       case 2 -> region.seal(index, points(earlier));
       case 3 -> region.keepInMemory(any(List.of(earlier, Long.MAX_VALUE)), points(earlier));
       case 4, 5 -> region.delete(any(SERIES), anyTimes(), index);
-      default -> region.seal(index, points(index));
+      default -> region.seal(index, index % 16 < 2 ? rows(index) : points(index));
     }
   }
 
@@ -124,6 +126,23 @@ class RollupHistoryTest {
         points
             .computeIfAbsent(series, first -> new TreeMap<>())
             .put(time, value(series.type(), counter - 2));
+      }
+    }
+    return points;
+  }
+
+  /** Returns enough common timestamps for a compact file to share them. */
+  private Map<Series, NavigableMap<Long, Object>> rows(long age) {
+    Map<Series, NavigableMap<Long, Object>> points = new HashMap<>();
+    long time = 20 * age - 400;
+    for (int row = 0; row < 200; row++) {
+      time += 1 + random.nextInt(4);
+      for (Series series : SERIES) {
+        if (series.key().device().endsWith("plain") && random.nextInt(50) > 0) {
+          points
+              .computeIfAbsent(series, first -> new TreeMap<>())
+              .put(time, value(series.type(), row % 16 - 2));
+        }
       }
     }
     return points;

@@ -16,6 +16,7 @@ import io.sluice.storage.tsfile.write.PlainChunks;
 import io.sluice.storage.tsfile.write.SealOptions;
 import io.sluice.storage.tsfile.write.SealedFileWriter;
 import io.sluice.storage.tsfile.write.SharedTimes;
+import io.sluice.storage.tsfile.write.TextLimit;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -204,7 +205,8 @@ public final class DeviceMerge {
     BitSet unwritten = new BitSet();
     sources.forEach(source -> unwritten.set(source.target()));
     if (aligned) {
-      mergeAligned(all.stream().map(series -> open(series, unwritten)).toList());
+      var limit = TextLimit.ofAligned(all.stream().map(series -> series.spec().type()).toList());
+      mergeAligned(all.stream().map(series -> open(series, unwritten, limit)).toList());
     } else {
       if (unwritten.cardinality() <= SHARING_TARGETS_MAX) {
         for (int target : unwritten.stream().toArray()) {
@@ -212,7 +214,7 @@ public final class DeviceMerge {
         }
       }
       for (SeriesInputs series : all) {
-        mergePlain(open(series, unwritten));
+        mergePlain(open(series, unwritten, TextLimit.of(series.spec().type())));
       }
     }
     for (int target : IntStream.range(0, groupOpen.length).filter(i -> groupOpen[i]).toArray()) {
@@ -243,7 +245,9 @@ public final class DeviceMerge {
                     series ->
                         series.sourceFor(
                             target,
-                            buffers.computeIfAbsent(series.spec().type(), MergedPoints::new),
+                            buffers.computeIfAbsent(
+                                series.spec().type(),
+                                type -> new MergedPoints(type, TextLimit.of(type))),
                             options,
                             check))
                 .toList(),
@@ -256,10 +260,10 @@ public final class DeviceMerge {
     return true;
   }
 
-  private static Column open(SeriesInputs series, BitSet targets) {
+  private static Column open(SeriesInputs series, BitSet targets, TextLimit limit) {
     BitSet own = series.targets();
     own.and(targets);
-    return new Column(series.spec(), series.open(), own);
+    return new Column(series.spec(), series.open(limit), own);
   }
 
   private SeriesInputs column(SeriesSpec newest, List<SeriesCursor> cursors) {

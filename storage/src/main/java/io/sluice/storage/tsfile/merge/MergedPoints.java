@@ -11,6 +11,7 @@ final class MergedPoints {
   private static final int FIRST_CAPACITY = 256;
 
   private final TSDataType type;
+  private final TextLimit limit;
   private long[] times = new long[FIRST_CAPACITY];
   private Object values;
   private byte[] targets = new byte[FIRST_CAPACITY];
@@ -18,7 +19,8 @@ final class MergedPoints {
   private long textBytes;
   private int addedLast;
 
-  MergedPoints(TSDataType type) {
+  MergedPoints(TSDataType type, TextLimit limit) {
+    this.limit = limit;
     this.type = type;
     this.values = PointBatch.newValues(type, FIRST_CAPACITY);
   }
@@ -33,7 +35,7 @@ final class MergedPoints {
   }
 
   private boolean endAfter(Binary last, int bytesMax) {
-    return TextLimit.of(type).endsBetween(last.getLength(), last.getLength(), textBytes, bytesMax);
+    return limit.endsChunk(last.getLength(), textBytes, bytesMax);
   }
 
   long lastTime() {

@@ -4,6 +4,7 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.tsfile.write.ColumnSource;
 import io.sluice.storage.tsfile.write.SealOptions;
+import io.sluice.storage.tsfile.write.TextLimit;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.List;
@@ -41,8 +42,8 @@ final class SeriesInputs {
   }
 
   /** Starts to merge all points. */
-  SeriesMerge open() {
-    return open(TimeRange.ALL, new MergedPoints(spec.type()));
+  SeriesMerge open(TextLimit limit) {
+    return open(TimeRange.ALL, new MergedPoints(spec.type(), limit));
   }
 
   private SeriesMerge open(TimeRange times, MergedPoints points) {
@@ -62,12 +63,16 @@ final class SeriesInputs {
       }
 
       @Override
+      public long pointsMax() {
+        return pointsFor(target);
+      }
+
+      @Override
       public ColumnSource.Part read(TimeRange times) throws IOException {
         check.run();
         points.drop(points.count());
         SeriesMerge merge = open(times, points);
         merge.fill(options.chunkPointsMax(), options.chunkBytesMax());
-
         return new ColumnSource.Part(
             points.of(target, points.count()), merge.more() ? points.lastTime() : times.last());
       }

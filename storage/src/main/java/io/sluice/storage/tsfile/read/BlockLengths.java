@@ -79,7 +79,6 @@ final class BlockLengths {
         yield varInt(block);
       }
       case RLBE -> atMostCount(block.getInt());
-
       case SPRINTZ -> {
         int header = Byte.toUnsignedInt(block.get());
         if (header < SPRINTZ_TAIL_FLAG) {

@@ -1,7 +1,6 @@
 package io.sluice.storage.tsfile.write;
 
 import java.io.IOException;
-import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -27,10 +26,7 @@ public final class AlignedChunks {
     long[] rows = union.upTo(Long.MAX_VALUE);
     int[] sizes = widest(rows, columns);
     TextLimit limit =
-        columns.stream()
-            .map(column -> TextLimit.of(column.spec().type()))
-            .max(Comparator.comparingInt(TextLimit::valuesMin))
-            .orElseThrow();
+        TextLimit.ofAligned(columns.stream().map(column -> column.spec().type()).toList());
     int from = 0;
     while (from < rows.length) {
       int rowsMax =

@@ -1,5 +1,6 @@
 package io.sluice.storage.tsfile.write;
 
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.PointBatch;
 import java.util.Arrays;
 import org.apache.tsfile.enums.TSDataType;
@@ -9,9 +10,10 @@ import org.apache.tsfile.enums.TSDataType;
  *
  * @param timeBytes the size of their timestamps after compression
  * @param pages how many pages they fill on their own, which may be a fraction
- * @param pageBytes the size of a page's header, statistics and compression frame
+ * @param copiedBytes the size of the texts in the statistics of one page or chunk
  */
-record ColumnCost(int points, long lastTime, double timeBytes, double pages, double pageBytes) {
+record ColumnCost(int points, long lastTime, double timeBytes, double pages, double copiedBytes) {
+  /** The header, statistics and compression frame of a page. */
   private static final int PAGE_BYTES = 80;
 
   /** The header of a chunk and its entry in the index. */
@@ -29,16 +31,13 @@ record ColumnCost(int points, long lastTime, double timeBytes, double pages, dou
     }
     int[] sizes = PageSlices.sizes(points);
     double textBytes = sizes == null ? 0 : Arrays.stream(sizes).asDoubleStream().sum();
-    double textPages =
-        Math.min(
-            textBytes / options.pageBytesMax(),
-            (double) count / TextLimit.of(points.type()).valuesMin());
+    double textPages = TextLimit.of(points.type()).pages(count, textBytes, options.pageBytesMax());
     return new ColumnCost(
         count,
         points.times()[count - 1],
         bytesOfTimes(points.times(), count),
         Math.max((double) count / options.pagePointsMax(), textPages),
-        PAGE_BYTES + (points.type() == TSDataType.BLOB ? 0 : 2 * textBytes / count));
+        points.type() == TSDataType.BLOB ? 0 : 2 * textBytes / count);
   }
 
   /** Returns the size of a time chunk. */
@@ -60,15 +59,22 @@ record ColumnCost(int points, long lastTime, double timeBytes, double pages, dou
 
   /** Returns the cost with timestamps of their own. */
   double alone() {
-    return timeBytes + pages * pageBytes;
+    return timeBytes + pages * (PAGE_BYTES + copiedBytes);
   }
 
-  /** Returns the cost in a round. The first chunk and page of a series are needed in any layout. */
-  double inRound(int rows, int roundPages, boolean first) {
+  /**
+   * Returns the cost in the round for some times. The first chunk and page of a series are needed
+   * in any layout. A page or chunk has statistics of its own unless it is the only one.
+   */
+  double inRound(int rows, int roundPages, TimeRange times) {
     int ownPages = Math.min(points, roundPages);
     double headers =
-        first ? Math.max(pages, ownPages - 1) * pageBytes : CHUNK_BYTES + ownPages * pageBytes;
+        times.first() == Long.MIN_VALUE
+            ? Math.max(pages, ownPages - 1) * PAGE_BYTES
+            : CHUNK_BYTES + (double) ownPages * PAGE_BYTES;
+    int statistics = (roundPages > 1 ? ownPages : 0) + (times.equals(TimeRange.ALL) ? 0 : 1);
     return headers
+        + Math.max(pages, statistics) * copiedBytes
         + BITMAP_FACTOR
             * (entropyBits(points, rows) + entropyBits(rows - points, rows))
             / Byte.SIZE;

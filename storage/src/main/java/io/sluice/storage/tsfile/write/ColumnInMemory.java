@@ -23,6 +23,11 @@ final class ColumnInMemory implements ColumnSource {
   }
 
   @Override
+  public long pointsMax() {
+    return column.points().count();
+  }
+
+  @Override
   public ColumnSource.Part read(TimeRange times) {
     PointBatch points = column.points();
     int from = PageSlices.atOrAfter(points, times.first());

@@ -12,6 +12,9 @@ public interface ColumnSource {
 
   SeriesSpec spec();
 
+  /** Returns an upper bound of the number of points. */
+  long pointsMax();
+
   /**
    * Returns the points in a range, or as many of the first ones as fit into a chunk. If a part
    * reaches a time, the range that ends at this time is returned whole. The points are valid until

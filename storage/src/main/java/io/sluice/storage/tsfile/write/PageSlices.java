@@ -17,15 +17,15 @@ final class PageSlices {
     List<Integer> pageEnds = new ArrayList<>();
     int at = from;
     long bytes = 0;
-    while (at < end
-        && at - from + options.pagePointsMax() <= pointsMax
-        && bytes <= options.chunkBytesMax()) {
+    boolean full = false;
+    while (at < end && at - from + options.pagePointsMax() <= pointsMax && !full) {
       int pageEnd = end(sizes, limit, at, end, options);
       for (int i = at; sizes != null && i < pageEnd; i++) {
         bytes += sizes[i];
       }
       at = pageEnd;
       pageEnds.add(at);
+      full = sizes != null && limit.endsChunk(sizes[at - 1], bytes, options.chunkBytesMax());
     }
     return pageEnds;
   }
@@ -43,7 +43,7 @@ final class PageSlices {
     }
     long bytes = 0;
     for (int i = from; i < to; i++) {
-      if (i > from && limit.endsBetween(sizes[i - 1], sizes[i], bytes, options.pageBytesMax())) {
+      if (i > from && limit.endsPage(sizes[i - 1], sizes[i], bytes, options.pageBytesMax())) {
         return i;
       }
       bytes += sizes[i];

@@ -17,6 +17,15 @@ public final class SharedTimes {
   /** The first stretches stay in memory between the decision and the writing. */
   private static final int STRETCHES_KEPT = 4;
 
+  /** The search ends when sharing has lost so many bytes for each point of the device. */
+  private static final double POINT_DEFICIT_MAX = 0.125;
+
+  /**
+   * Every round has a chunk of every series, and the index entries of a device are on the heap
+   * together. This limit for the additional chunks stands for about 20 MB.
+   */
+  private static final int EXTRA_CHUNKS_MAX = 50_000;
+
   private final List<? extends ColumnSource> columns;
   private final SealOptions options;
   private final Deque<Stretch> kept = new ArrayDeque<>();
@@ -38,14 +47,19 @@ public final class SharedTimes {
     this.options = options;
   }
 
-  /** Returns whether shared timestamps are smaller. It stops reading as soon as they are behind. */
+  /** Returns whether shared timestamps are smaller. It stops reading when they are far behind. */
   public boolean savesSpace() throws IOException {
     if (columns.size() < 2) {
       return false;
     }
+    long points = columns.stream().mapToLong(ColumnSource::pointsMax).sum();
+    long roundsMax = 1 + (points / options.chunkPointsMax() + EXTRA_CHUNKS_MAX) / columns.size();
     double savedBytes = 0;
     TimeRange rest = TimeRange.ALL;
-    while (!rest.empty() && savedBytes >= 0) {
+    for (long rounds = 0; !rest.empty(); rounds++) {
+      if (rounds == roundsMax || savedBytes < -POINT_DEFICIT_MAX * (double) points) {
+        return false;
+      }
       Stretch stretch = firstOf(rest);
       if (kept.size() < STRETCHES_KEPT) {
         kept.add(stretch);
@@ -113,8 +127,7 @@ public final class SharedTimes {
             .toList();
     double savedBytes = -ColumnCost.ofTimeChunk(rows, pages);
     for (ColumnCost cost : costs) {
-      savedBytes +=
-          cost.alone() - cost.inRound(rows.length, pages, times.first() == Long.MIN_VALUE);
+      savedBytes += cost.alone() - cost.inRound(rows.length, pages, times);
     }
     return new Stretch(times, Round.of(rows, 0, pageEnds), savedBytes);
   }

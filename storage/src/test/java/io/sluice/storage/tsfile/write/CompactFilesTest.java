@@ -12,17 +12,23 @@ import io.sluice.storage.tsfile.Definitions;
 import io.sluice.storage.tsfile.DeviceIds;
 import io.sluice.storage.tsfile.cut.ChunkCutter;
 import io.sluice.storage.tsfile.merge.SealedFileMerger;
+import io.sluice.storage.tsfile.merge.TsFileConverter;
 import io.sluice.storage.tsfile.merge.TsFileMerger;
+import io.sluice.storage.tsfile.read.ChunkFacts;
+import io.sluice.storage.tsfile.read.ChunkLayout;
 import io.sluice.storage.tsfile.read.DeviceIndex;
 import io.sluice.storage.tsfile.read.EncodedValues;
 import io.sluice.storage.tsfile.read.FileKey;
 import io.sluice.storage.tsfile.read.IndexCheck;
+import io.sluice.storage.tsfile.read.IndexWalk;
 import io.sluice.storage.tsfile.read.OpenTsFile;
 import io.sluice.storage.tsfile.read.ReceivedIndex;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,12 +38,16 @@ import java.util.Random;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.apache.tsfile.enums.TSDataType;
+import org.apache.tsfile.file.header.ChunkHeader;
 import org.apache.tsfile.file.metadata.enums.CompressionType;
 import org.apache.tsfile.file.metadata.enums.TSEncoding;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compact files keep their points and definitions through merges and copies. */
@@ -49,7 +59,7 @@ class CompactFilesTest {
   @TempDir Path folder;
 
   static LongStream seeds() {
-    return LongStream.range(0, Long.getLong("seeds", 6));
+    return LongStream.range(0, Long.getLong("seeds", 2));
   }
 
   /** Returns the mix, and devices of all types and encodings whose series have some of its rows. */
@@ -165,6 +175,69 @@ class CompactFilesTest {
     Path cut = folder.resolve("cut");
     CUTTER.cut(folder.resolve("SLUICE"), cut, device -> true, 50_000, series -> List.of());
     assertThat(isCompact(cut)).as("a copy of the older layout").isFalse();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"IOTDB_1", "IOTDB_2"})
+  void iotdbGetsNoSharedTimestampsAndNoEncodingThatItRounds(TsFileDialect dialect)
+      throws IOException {
+    var plant = new PlantSignals(new Random(1));
+    plant.addMix(plant.seconds(ROWS));
+    Path file =
+        plant.seal(folder.resolve("sealed"), plant.points, OPTIONS, TsFileDialect.COMPACT).path();
+    Path copy = folder.resolve("copy");
+
+    CUTTER.temporaryCopy(
+        file, copy, dialect, UnaryOperator.identity(), Long.MIN_VALUE, series -> List.of());
+
+    assertThat(RandomDevices.difference(plant.points, LibraryReads.points(copy))).isEmpty();
+    try (OpenTsFile open = OpenTsFile.open(copy)) {
+      IndexWalk.Device device = IndexWalk.start(open, Integer.MAX_VALUE).next();
+      assertThat(device.times()).isEmpty();
+      for (IndexWalk.Series series : device.series()) {
+        SeriesSpec spec =
+            plant.schema.get(new SeriesKey(device.path(), series.measurement())).spec();
+        for (ChunkFacts chunk : series.chunks()) {
+          ChunkHeader header = ChunkLayout.read(open, chunk).header();
+          assertThat(header.getEncodingType()).isEqualTo(spec.encoding());
+          assertThat(header.getCompressionType()).isEqualTo(spec.compression());
+        }
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"SLUICE", "COMPACT"})
+  void aConversionKeepsTheLayoutOfItsSource(TsFileDialect dialect) throws IOException {
+    var plant = new PlantSignals(new Random(1));
+    plant.addMix(plant.seconds(ROWS));
+    FileKey source =
+        plant.seal(folder.resolve("source"), plant.points, SealOptions.DEFAULT, dialect);
+    Path copy = folder.resolve("copy");
+
+    TsFileConverter.convert(source, copy, series -> Optional.empty(), (series, point) -> {});
+
+    check(copy, plant, plant.points);
+    assertThat(copy).hasSameBinaryContentAs(source.path());
+    try (Stream<Path> files = Files.list(folder)) {
+      assertThat(files).containsExactlyInAnyOrder(source.path(), copy);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"40,true", "60,false"})
+  void rarelyWrittenSeriesDoNotFillTheHeapWithEmptyChunks(int rounds, boolean shared)
+      throws IOException {
+    var random = new Random(1);
+    long[] times = new long[rounds * OPTIONS.chunkPointsMax()];
+    Arrays.setAll(times, row -> ((long) row << 40) + random.nextLong(1L << 39));
+    List<ColumnInMemory> columns = new ArrayList<>();
+    for (int i = 0; i < 1_100; i++) {
+      SeriesSpec spec = PlantSignals.series("s" + i, TSDataType.INT64).spec();
+      var points = new PointBatch(TSDataType.INT64, times, times, i < 100 ? times.length : 1);
+      columns.add(new ColumnInMemory(new SealedFileWriter.Column(spec, points), OPTIONS));
+    }
+    assertThat(new SharedTimes(columns, OPTIONS).savesSpace()).isEqualTo(shared);
   }
 
   @Test

@@ -17,7 +17,9 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.LongStream;
 import org.apache.tsfile.enums.TSDataType;
+import org.apache.tsfile.read.TsFileSequenceReader;
 import org.apache.tsfile.utils.Binary;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The sizes of compact files, after a seal and after a merge. */
+@Tag("storage")
 class CompactSizesTest {
   private static final int ROWS = 14_400;
 
@@ -117,17 +120,63 @@ class CompactSizesTest {
     plant.add(
         PlantSignals.series("report", type),
         Arrays.copyOf(times, 72 * interval),
-        row ->
-            row % interval == 0
-                ? new Binary(row + "x".repeat(100_000), StandardCharsets.UTF_8)
-                : null);
+        row -> row % interval == 0 ? text(row, 100_000) : null);
     assertThat((bytes() - without) / 72 / 100_000).isLessThan(copies);
   }
 
-  /**
-   * Returns the larger of the two sizes. The input of the merge has the layout of older versions.
-   */
+  @Test
+  void aSingleLongTextCostsNoMoreThanWithItsOwnTimestamps() throws IOException {
+    plant.addMix(times);
+    plant.add(
+        PlantSignals.series("report", TSDataType.TEXT),
+        new long[] {times[5]},
+        row -> text(row, 1_000_000));
+    assertThat(bytes()).isLessThan(2_500_000);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false,1,100000", "false,1,300000", "true,1,100000", "true,6,100000"})
+  void longTextsLeaveTheIndexSmall(boolean aligned, int columns, int length) throws IOException {
+    for (int i = 0; i < columns; i++) {
+      SeriesInfo series = PlantSignals.series("report" + i, TSDataType.TEXT);
+      plant.add(
+          new SeriesInfo(series.device(), aligned, series.spec()),
+          Arrays.copyOf(times, 32_000_000 / length / columns),
+          row -> text(row, length));
+    }
+    for (Path file : sealedAndMerged()) {
+      try (var reader = new TsFileSequenceReader(file.toString())) {
+        assertThat((double) reader.getAllMetadataSize() / (double) Files.size(file))
+            .isLessThan(0.4);
+      }
+    }
+  }
+
+  @Test
+  void anEarlierSeriesDoesNotPreventSharing() throws IOException {
+    plant.addMix(times);
+    double without = bytes();
+    plant.add(
+        PlantSignals.series("retired", TSDataType.INT32),
+        LongStream.range(-80_000, -10_000).toArray(),
+        row -> 0);
+    assertThat(bytes()).isLessThan(without * 1.1);
+  }
+
+  private static Binary text(int row, int length) {
+    return new Binary(row + "x".repeat(length), StandardCharsets.UTF_8);
+  }
+
+  /** Returns the larger of the two sizes. */
   private double bytes() throws IOException {
+    List<Path> both = sealedAndMerged();
+    return (double) Math.max(Files.size(both.get(0)), Files.size(both.get(1)));
+  }
+
+  /**
+   * Returns a sealed and a merged file. The input of the merge has the layout of older versions.
+   */
+  private List<Path> sealedAndMerged() throws IOException {
     FileKey sealed = plant.seal(fresh(), plant.points, SealOptions.DEFAULT, TsFileDialect.COMPACT);
     FileKey older = plant.seal(fresh(), plant.points, SealOptions.DEFAULT, TsFileDialect.SLUICE);
     Path merged = fresh();
@@ -138,7 +187,7 @@ class CompactSizesTest {
             series -> Optional.empty(),
             () -> true);
     assertThat(RandomDevices.difference(plant.points, LibraryReads.points(merged))).isEmpty();
-    return (double) Math.max(sealed.lengthBytes(), Files.size(merged));
+    return List.of(sealed.path(), merged);
   }
 
   private Path fresh() {
