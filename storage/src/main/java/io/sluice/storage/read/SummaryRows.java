@@ -100,11 +100,16 @@ final class SummaryRows {
     ScanRequest scan = request.scan();
     TSDataType type = scan.types().get(place);
     long lastStart = panes.count() == rowsMax ? panes.last() : Long.MAX_VALUE;
-    return new SummarizedSeries(
-            type, request.panes(), request.statistics(), request.steps(), rowsMax, lastStart)
-        .read(
-            sources.summarized(
-                scan.columns().get(place), type, request.querySeries(), needsRollup(type)));
+    var summaries =
+        new SummarizedSeries(
+            type, request.panes(), request.statistics(), request.steps(), rowsMax, lastStart);
+    return summaries.read(
+        sources.summarized(
+            scan.columns().get(place),
+            type,
+            request.querySeries(),
+            summaries.neededDetail(),
+            needsRollup(type)));
   }
 
   /** Returns whether the rollup of a file is likely to save work, given the times of the file. */

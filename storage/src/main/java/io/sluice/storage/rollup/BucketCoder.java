@@ -38,7 +38,13 @@ public abstract class BucketCoder {
 
   private static final int SEVERAL_FALLS = 1;
 
+  private static final int TOTAL_FIELDS = 2;
+
+  /** The area, the longest gap and the increase. */
+  private static final int STEP_FIELDS = 2 * TOTAL_FIELDS + 1;
+
   private final TSDataType type;
+  private final boolean skipsSteps;
 
   // These describe the previous bucket.
   private long lastTime;
@@ -50,8 +56,9 @@ public abstract class BucketCoder {
   private int fallKind;
   private Bucket.Steps steps = NO_STEPS;
 
-  private BucketCoder(TSDataType type) {
+  private BucketCoder(TSDataType type, boolean skipsSteps) {
     this.type = type;
+    this.skipsSteps = skipsSteps;
   }
 
   public final TSDataType type() {
@@ -123,6 +130,10 @@ public abstract class BucketCoder {
     if (detail != Bucket.Detail.STEPS) {
       return new Bucket(detail, times, count, first, last, least, greatest, sum, null);
     }
+    if (skipsSteps) {
+      skipSteps();
+      return new Bucket(Bucket.Detail.SUM, times, count, first, last, least, greatest, sum, null);
+    }
     Bucket.Steps actual = given.steps() == null ? NO_STEPS : given.steps();
     double evenArea =
         (Bucket.number(type, sum) - end) * ((double) span / (double) Math.max(1, count - 1));
@@ -136,6 +147,14 @@ public abstract class BucketCoder {
         fallKind >= 0 ? USUAL_FALLS.get(fallKind) : total(start - end, actual.fall(), factor);
     steps = new Bucket.Steps(area, longestGap, increase, fall);
     return new Bucket(detail, times, count, first, last, least, greatest, sum, steps);
+  }
+
+  /** No other field is predicted from the steps. */
+  private void skipSteps() {
+    fallKind = (int) integer(fallKind, 0);
+    for (int left = STEP_FIELDS + (fallKind >= 0 ? 0 : TOTAL_FIELDS); left > 0; left--) {
+      integer(0, 0);
+    }
   }
 
   private int scale() {
@@ -174,7 +193,7 @@ public abstract class BucketCoder {
     private final FieldBits.Writer segment;
 
     public Encoder(TSDataType type) {
-      super(type);
+      super(type, /* skipsSteps= */ false);
       segment = new FieldBits.Writer(type.serialize());
     }
 
@@ -202,8 +221,9 @@ public abstract class BucketCoder {
   public static final class Decoder extends BucketCoder {
     private final FieldBits.Reader segment;
 
-    public Decoder(byte[] segment) {
-      super(TSDataType.deserialize(segment[0]));
+    /** The buckets can have less detail than was stored, but at least the needed part of it. */
+    public Decoder(byte[] segment, Bucket.Detail needed) {
+      super(TSDataType.deserialize(segment[0]), needed != Bucket.Detail.STEPS);
       this.segment = new FieldBits.Reader(segment);
     }
 

@@ -39,11 +39,11 @@ public final class SeriesRollups {
   }
 
   /** Returns buckets that describe all points of the series in a file. */
-  public Optional<BucketCoder.Decoder> bucketsOf(SealedFile file) {
+  public Optional<BucketCoder.Decoder> bucketsOf(SealedFile file, Bucket.Detail needed) {
     RollupSet.Place place = set.placeOf(file);
     try {
       return Optional.ofNullable(place == null ? null : segmentsIn(place.rollup())[place.input()])
-          .map(BucketCoder.Decoder::new);
+          .map(segment -> new BucketCoder.Decoder(segment, needed));
     } catch (IOException unreadable) {
       return Optional.empty();
     }
@@ -60,7 +60,6 @@ public final class SeriesRollups {
 
   private byte[][] segmentsIn(Rollup rollup) throws IOException {
     if (!loaded.containsKey(rollup)) {
-
       loaded.put(rollup, rollup.readSegments(entryIn(rollup)));
     }
     return loaded.get(rollup);

@@ -7,6 +7,7 @@ import io.sluice.storage.read.AgingRegion.Series;
 import io.sluice.storage.read.series.Panes;
 import io.sluice.storage.read.series.Statistic;
 import io.sluice.storage.read.series.StepRule;
+import io.sluice.storage.rollup.Bucket;
 import io.sluice.storage.tsfile.write.SealOptions;
 import io.sluice.storage.upkeep.NewRollup;
 import java.nio.file.Path;
@@ -60,7 +61,11 @@ class ExtremeRollupsTest {
       rollup.add(region.view.files.get(0));
       region.rollups.add(directory, rollup, List.of());
 
-      assertThat(region.rollups.of(region.view, series.key()).bucketsOf(region.view.files.get(0)))
+      assertThat(
+              region
+                  .rollups
+                  .of(region.view, series.key())
+                  .bucketsOf(region.view.files.get(0), Bucket.Detail.STEPS))
           .isPresent();
       assertThat(region.summarize(series, TimeRange.ALL, panes, statistics, StepRule.PLAIN))
           .isEqualTo(raw);

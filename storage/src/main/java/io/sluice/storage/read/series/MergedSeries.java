@@ -3,7 +3,6 @@ package io.sluice.storage.read.series;
 import io.sluice.common.status.StatusException;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.rollup.Bucket;
-import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.function.Predicate;
 import org.apache.tsfile.enums.TSDataType;
@@ -20,18 +19,9 @@ public final class MergedSeries {
   private static final int GATHERED_POINTS_MAX = 2_048;
   private static final int GATHERED_POINTS_FIRST = 64;
 
-  /**
-   * At the same bound, those that are not ready come first: their next point may turn out to be
-   * later.
-   */
-  private static final Comparator<SeriesSource> NEXT_FIRST =
-      Comparator.comparingLong(SeriesSource::bound)
-          .thenComparing(SeriesSource::ready)
-          .thenComparing(SeriesSource::rank, Comparator.reverseOrder());
-
   private final TSDataType type;
   private final int gatheredMax;
-  private final PriorityQueue<SeriesSource> queue = new PriorityQueue<>(NEXT_FIRST);
+  private final PriorityQueue<SeriesSource> queue = new PriorityQueue<>(MergedSeries::compare);
   private long[] gatheredKeys;
   private Object gatheredValues;
   private int gathered;
@@ -42,6 +32,19 @@ public final class MergedSeries {
   MergedSeries(TSDataType type, int pointsWanted) {
     this.type = type;
     this.gatheredMax = Math.min(GATHERED_POINTS_MAX, pointsWanted);
+  }
+
+  /**
+   * Orders sources by their bound. At the same bound, those that are not ready come first, because
+   * their next point may turn out to be later. The highest rank comes first among the rest.
+   */
+  private static int compare(SeriesSource one, SeriesSource other) {
+    if (one.bound() != other.bound()) {
+      return Long.compare(one.bound(), other.bound());
+    }
+    return one.ready() != other.ready()
+        ? Boolean.compare(one.ready(), other.ready())
+        : Long.compare(other.rank(), one.rank());
   }
 
   /**

@@ -8,6 +8,7 @@ import io.sluice.storage.point.DeletedRanges;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.rollup.Bucket;
 import io.sluice.storage.rollup.BucketCoder;
 import io.sluice.storage.rollup.SeriesRollups;
 import io.sluice.storage.tsfile.read.ChunkSpan;
@@ -113,11 +114,15 @@ public final class ScanSources {
    * @param needsRollup whether the rollup of a file with these times is worth reading
    */
   public MergedSeries summarized(
-      SeriesKey series, TSDataType type, int querySeries, Predicate<TimeRange> needsRollup) {
+      SeriesKey series,
+      TSDataType type,
+      int querySeries,
+      Bucket.Detail needed,
+      Predicate<TimeRange> needsRollup) {
     var own = new OfSeries(series, type);
     PageScan scan = reader.scan(querySeries);
     return own.merge(
-        Integer.MAX_VALUE, candidate -> own.summarizedIn(candidate, scan, needsRollup));
+        Integer.MAX_VALUE, candidate -> own.summarizedIn(candidate, scan, needed, needsRollup));
   }
 
   int candidateCount() {
@@ -223,14 +228,17 @@ public final class ScanSources {
     }
 
     private Optional<SeriesSource> summarizedIn(
-        int candidate, PageScan scan, Predicate<TimeRange> needsRollup) throws StatusException {
+        int candidate, PageScan scan, Bucket.Detail needed, Predicate<TimeRange> needsRollup)
+        throws StatusException {
       int position = candidates[candidate];
       SealedFile file = files.files().get(position);
       return hiddenIn(candidate)
           .map(
               hidden -> {
                 BucketCoder.Decoder buckets =
-                    needsRollup.test(file.times()) ? rollups.bucketsOf(file).orElse(null) : null;
+                    needsRollup.test(file.times())
+                        ? rollups.bucketsOf(file, needed).orElse(null)
+                        : null;
                 return buckets == null || buckets.type() != type
                     ? stored(position, hidden).readingThrough(scan)
                     : new RolledUpSource(

@@ -41,6 +41,11 @@ public final class SummarizedSeries {
     this.lastStart = lastStart;
   }
 
+  /** Returns the detail that a bucket needs to be used instead of its points. */
+  public Bucket.Detail neededDetail() {
+    return needs.detail();
+  }
+
   /** Summarizes the result of {@link ScanSources#summarized}. To be called once. */
   public PaneColumns read(MergedSeries series) throws StatusException {
     boolean more = true;
