@@ -11,6 +11,7 @@ import io.sluice.maintenance.backup.TargetCommands;
 import io.sluice.maintenance.checksum.RegionChecksums;
 import io.sluice.maintenance.home.NodeHome;
 import io.sluice.maintenance.identity.NewIdentity;
+import io.sluice.maintenance.model.InsertedHistory;
 import io.sluice.maintenance.objects.ObjectStore;
 import io.sluice.maintenance.repository.BackupKey;
 import io.sluice.maintenance.repository.Repository;
@@ -81,6 +82,9 @@ public record Maintenance(
         case "checksums" ->
             RegionChecksums.run(node(new Arguments(words, "--home", "--conf")), out);
         case "new-identity" -> NewIdentity.run(node(new Arguments(words, "--home", "--conf")), out);
+        case "bench-history" ->
+            insertHistory(
+                new Arguments(words, "--home", "--conf", "--days", "--days-with-readings"));
         default -> throw new UsageException("unknown command " + command);
       }
       return 0;
@@ -132,6 +136,12 @@ public record Maintenance(
             BackupPart.valueOf(arguments.required("--part")),
             UUID.fromString(arguments.required("--history")),
             Long.parseLong(arguments.required("--attempt")));
+  }
+
+  private void insertHistory(Arguments arguments) throws UsageException, IOException {
+    int days = arguments.number("--days", 1).orElse(1);
+    int withReadings = arguments.number("--days-with-readings", 1).orElse(days);
+    InsertedHistory.run(node(arguments), days, Math.min(days, withReadings));
   }
 
   private void check(Arguments arguments) throws UsageException, IOException {

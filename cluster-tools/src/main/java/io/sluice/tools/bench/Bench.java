@@ -161,7 +161,7 @@ public final class Bench implements Callable<Integer> {
 
   @CommandLine.Option(
       names = YearsBench.FLAG,
-      description = "measures a receiver with years of data instead; with --help, its options")
+      description = "measures a cloud with years of data instead; with --help, its options")
   private boolean years;
 
   @CommandLine.Option(

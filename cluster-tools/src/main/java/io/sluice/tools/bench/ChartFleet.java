@@ -13,6 +13,8 @@ import java.util.Random;
  * second.
  */
 public final class ChartFleet {
+  static final String LATEST = "latest_of_the_fleet";
+
   private static final int DEVICES = 100;
   private static final int FIELDS = 10;
   private static final int WINDOW_SECONDS = 300;
@@ -113,7 +115,7 @@ public final class ChartFleet {
             windows,
             Arrays.stream(windowMaxima).sum()),
         new Chart(
-            "latest_of_the_fleet",
+            LATEST,
             "SELECT LAST s1 FROM root.**",
             "/api/v1/query?query=plant_s1&time=" + endSecond,
             sites * DEVICES,

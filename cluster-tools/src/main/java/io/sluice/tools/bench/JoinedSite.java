@@ -70,9 +70,13 @@ final class JoinedSite implements AutoCloseable {
       if (ttlSeconds > 0) {
         // Otherwise nothing would expire during the first hour.
         edge.set("dn_clock_steady_time_in_ms", "0");
-        for (String database : load.databases()) {
-          client.execute("CREATE DATABASE root." + database + " WITH TTL=" + 1_000L * ttlSeconds);
-        }
+      }
+      String ttl = ttlSeconds > 0 ? " WITH TTL=" + 1_000L * ttlSeconds : "";
+      for (String database : load.databases()) {
+        client.execute("CREATE DATABASE root." + database + ttl);
+      }
+      if (load == SensorLoad.MIX) {
+        defineMix(client);
       }
     }
     edge.stop();
@@ -81,6 +85,15 @@ final class JoinedSite implements AutoCloseable {
     if (broker.isPresent()) {
       awaitSubscription();
     }
+  }
+
+  /** Without a template, each number in a message would become a DOUBLE. */
+  private static void defineMix(BenchClient client) throws Exception {
+    client.execute(
+        IntStream.range(0, PlantMix.TYPES.size())
+            .mapToObj(i -> "s" + i + " " + PlantMix.TYPES.get(i))
+            .collect(Collectors.joining(", ", "CREATE DEVICE TEMPLATE mix (", ")")));
+    client.execute("SET DEVICE TEMPLATE mix TO " + Plant.DATABASE);
   }
 
   private void openInput(SensorLoad load) throws IOException {
@@ -107,7 +120,7 @@ final class JoinedSite implements AutoCloseable {
                     .start());
         edge.set("mqtt_broker_url", "mqtt://127.0.0.1:" + INPUT_PORT);
       }
-      case OPCUA, OPCUA_LARGE -> {}
+      case OPCUA, OPCUA_INDIVIDUAL, OPCUA_LARGE -> {}
       default -> {
         edge.set("enable_mqtt_service", "true");
         edge.set("mqtt_port", Integer.toString(INPUT_PORT));
@@ -168,9 +181,11 @@ final class JoinedSite implements AutoCloseable {
   /** Waits until the cloud has so many points, and checks their sum. */
   void awaitAtCloud(long points, double sum) throws Exception {
     try (BenchClient client = cloudClient()) {
-      client.awaitSum(ofReadings("count"), points);
+      client.awaitSum(ofReadings("count(s#)"), points);
       double found =
-          client.first(ofReadings("sum")).values().stream().mapToDouble(Double::parseDouble).sum();
+          client.first(ofReadings("sum(cast(s# AS DOUBLE))")).values().stream()
+              .mapToDouble(Double::parseDouble)
+              .sum();
       if (Math.abs(found - sum) > 1e-12 * sum) {
         throw new WrongResultException(
             "the cloud's values add up to " + found + " instead of " + sum);
@@ -178,10 +193,13 @@ final class JoinedSite implements AutoCloseable {
     }
   }
 
-  /** Returns a query of all readings, without the qualities that a collector adds. */
+  /**
+   * Returns a query of all readings, without the qualities that a collector adds. In the aggregate,
+   * # stands for the number of a series.
+   */
   private static String ofReadings(String aggregate) {
     return IntStream.range(0, Plant.SERIES_PER_DEVICE)
-        .mapToObj(i -> aggregate + "(s" + i + ")")
+        .mapToObj(i -> aggregate.replace("#", Integer.toString(i)))
         .collect(Collectors.joining(", ", "SELECT ", " FROM root." + NAME + ".**"));
   }
 

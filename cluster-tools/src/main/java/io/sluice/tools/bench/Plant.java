@@ -17,7 +17,7 @@ import org.apache.tsfile.write.schema.MeasurementSchema;
  * A simulated plant of 100 devices. Each has five DOUBLE readings with three decimals, which drift
  * with a standard deviation of 0.1 per row, and five INT64 counters, which rise by 0 to 9 per row.
  */
-final class Plant {
+final class Plant implements DeviceRows {
   static final String DATABASE = "root.plant";
   static final int DEVICES = 100;
   static final int SERIES_PER_DEVICE = 10;
@@ -117,12 +117,13 @@ final class Plant {
     }
   }
 
-  /** Returns the sum of all values so far. */
-  double sum() {
+  @Override
+  public double sum() {
     return (double) thousandths / 1000;
   }
 
-  List<Object> nextRow(int device) {
+  @Override
+  public List<Object> nextRow(int device) {
     List<Object> values = new ArrayList<>(SERIES_PER_DEVICE);
     for (int i = 0; i < SERIES_PER_DEVICE; i++) {
       int series = device * SERIES_PER_DEVICE + i;

@@ -51,13 +51,13 @@ final class QueryBench implements Callable<Integer> {
 
   @CommandLine.Option(
       names = "--runs",
-      defaultValue = "7",
+      defaultValue = "" + ChartBench.RUNS,
       description = "of each query; default ${DEFAULT-VALUE}")
   private int runs;
 
   @CommandLine.Option(
       names = "--warm-ups",
-      defaultValue = "3",
+      defaultValue = "" + ChartBench.WARM_UPS,
       description =
           "times that all queries are asked before the first is measured; default ${DEFAULT-VALUE}")
   private int warmUps;
@@ -90,7 +90,7 @@ final class QueryBench implements Callable<Integer> {
 
   @CommandLine.Option(
       names = "--hours",
-      defaultValue = "72",
+      defaultValue = "" + ChartBench.HOURS,
       description = "the time range of these charts; default ${DEFAULT-VALUE}")
   private int hours;
 
@@ -109,8 +109,8 @@ final class QueryBench implements Callable<Integer> {
     }
     if (sites > 0) {
       var fleet = new ChartFleet(sites, hours, System.currentTimeMillis());
-      new ChartBench(LocalNode.Launcher.withDefaultMemory(), fleet, this::isChosen, warmUps, runs)
-          .run()
+      new ChartBench(fleet, this::isChosen, warmUps, runs)
+          .run(LocalNode.Launcher.withDefaultMemory())
           .forEach(System.out::println);
     }
     return 0;

@@ -2,7 +2,7 @@ package io.sluice.tools.bench;
 
 import java.util.List;
 
-/** The ways in which the readings of a {@link Plant} reach an edge. */
+/** The ways in which the readings of a {@link Plant} or a {@link PlantMix} reach an edge. */
 enum SensorLoad {
   LINES("10 requests of line protocol", 100, 100),
   TEN_VALUES("100 MQTT messages of ten values", 10, 10),
@@ -10,8 +10,10 @@ enum SensorLoad {
   BROKER("1,000 messages of one value through Mosquitto", 1, 1),
   CLIENTS("100 messages of ten values from 100 clients", 10, 10),
   DATABASES("100 messages of ten values for five databases", 10, 10),
-  OPCUA("1,000 OPC UA variables", 10, 10),
-  OPCUA_LARGE("10,000 OPC UA variables", 1, 10),
+  MIX("100 MQTT messages with a plant's mix of ten values", 10, 10),
+  OPCUA("1,000 OPC UA variables, ten for each timestamp", 10, 10),
+  OPCUA_INDIVIDUAL("1,000 OPC UA variables with individual timestamps", 1, 1),
+  OPCUA_LARGE("10,000 OPC UA variables, ten for each timestamp", 1, 10),
   MINUTE("One row of ten values a minute", 60_000, 10);
 
   final String title;
@@ -33,7 +35,7 @@ enum SensorLoad {
   }
 
   boolean usesOpcUa() {
-    return this == OPCUA || this == OPCUA_LARGE;
+    return this == OPCUA || this == OPCUA_INDIVIDUAL || this == OPCUA_LARGE;
   }
 
   int mqttClients() {

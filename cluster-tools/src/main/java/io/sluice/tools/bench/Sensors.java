@@ -8,9 +8,15 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Sends a load over HTTP or MQTT. MQTT messages have QoS 1 and no timestamp. Not thread-safe. */
+/**
+ * Sends a load over HTTP or MQTT. MQTT messages have QoS 1. Only those of the mix have a timestamp.
+ * Not thread-safe.
+ */
 final class Sensors extends Readings {
   private final Plant plant = new Plant();
+  private final PlantMix mix = new PlantMix(Plant.DEVICES);
+  private final DeviceRows rows = load == SensorLoad.MIX ? mix : plant;
+  private final long startMs = System.currentTimeMillis();
 
   private final int inFlightMax;
   private final LineProtocolClient lines;
@@ -46,7 +52,7 @@ final class Sensors extends Readings {
     int device = (int) (points / Plant.SERIES_PER_DEVICE % load.devices());
     int series = (int) (points % Plant.SERIES_PER_DEVICE);
     if (series == 0) {
-      row = plant.nextRow(device);
+      row = rows.nextRow(device);
     }
     String topic = load.databases().get(device % load.databases().size()) + "/d" + device;
     MqttPublisher client = clients.get(device % clients.size());
@@ -58,8 +64,13 @@ final class Sensors extends Readings {
           topic,
           IntStream.range(0, row.size())
               .mapToObj(i -> "\"s" + i + "\":" + row.get(i))
-              .collect(Collectors.joining(",", "{", "}")));
+              .collect(Collectors.joining(",", "{" + timestampField(), "}")));
     }
+  }
+
+  private String timestampField() {
+    long dueMs = startMs + points / load.valuesPerMessage * load.intervalMs;
+    return load == SensorLoad.MIX ? "\"ts\":" + mix.withJitter(dueMs) + "," : "";
   }
 
   @Override
@@ -76,7 +87,7 @@ final class Sensors extends Readings {
 
   @Override
   double sum() {
-    return plant.sum();
+    return rows.sum();
   }
 
   @Override

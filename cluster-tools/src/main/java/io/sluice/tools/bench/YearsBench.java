@@ -1,59 +1,65 @@
 package io.sluice.tools.bench;
 
 import io.sluice.common.file.ProcessIo;
-import io.sluice.tools.figures.Figures;
-import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
 import io.sluice.tools.local.ScratchFolder;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 
-/** Measures how a receiver's files, writes, heap, restarts and cold reads grow with its data. */
+/** Measures the costs of a cloud that depend on its age. */
 @CommandLine.Command(
     name = "bench " + YearsBench.FLAG,
     mixinStandardHelpOptions = true,
     showDefaultValues = true,
+    sortOptions = false,
     description =
-        "Measures a DataNode that receives two years from a fleet and keeps one, at one size and at ten times that size.")
+        "Measures queries, idle load, starts and file sizes of a cloud with years of data, beside victoria-metrics if that is"
+            + " installed. Needs Linux and 5 GB in the temporary directory.")
 public final class YearsBench implements Callable<Integer> {
   static final String FLAG = "--years";
 
-  private static final int GROWTH = 10;
-  private static final int READINGS_MIN = 5;
+  private static final int DAYS_MAX = 3_650;
+
+  private enum Part {
+    /** An {@link AgedCloud}. */
+    AGED,
+    /** The latest values of a young node. */
+    LATEST,
+    DELETIONS,
+    SIZE
+  }
 
   @CommandLine.Option(names = FLAG, description = "this benchmark")
   @SuppressWarnings("UnusedVariable") // Bench has already acted on the flag.
   private boolean years;
 
   @CommandLine.Option(
-      names = "--fleets",
+      names = "--parts",
       split = ",",
-      defaultValue = "50,1000",
-      paramLabel = "EDGES",
-      description = "the number of edges of each fleet")
-  private List<Integer> fleets;
+      paramLabel = "PART",
+      description = "some of ${COMPLETION-CANDIDATES}")
+  private Set<Part> parts = EnumSet.allOf(Part.class);
 
-  @CommandLine.Option(names = "--series", description = "the series of each edge")
-  private int series = 1_000;
+  @CommandLine.Option(names = "--sites", description = "the number of sites with 1,000 series")
+  private int sites = 50;
 
-  @CommandLine.Option(names = "--points", description = "the points of a fleet at the smaller size")
-  private long points = 100_000_000;
+  @CommandLine.Option(names = "--days", description = "the age of the cloud")
+  private int days = 1_825;
 
-  @CommandLine.Option(
-      names = "--batch",
-      description = "the readings that an edge sends together; a live edge sends each on its own")
-  private int batch = 1;
+  @CommandLine.Option(names = "--rounds", description = "the number of starts for each median")
+  private int rounds = 3;
 
-  @CommandLine.Option(
-      names = "--one-database",
-      description = "all edges write to one database instead of one each")
-  private boolean oneDatabase;
+  @CommandLine.Option(names = "--idle-seconds", description = "how long the idle load is measured")
+  private int idleSeconds = 60;
 
   @CommandLine.Option(names = "--heap", description = "the heap of the DataNode")
   private String heap = "4g";
@@ -66,6 +72,13 @@ public final class YearsBench implements Callable<Integer> {
 
   @CommandLine.Option(names = "--keep", description = "keeps the nodes' data and logs")
   private boolean keep;
+
+  @CommandLine.ArgGroup(
+      exclusive = false,
+      heading =
+          "With any of these options, it instead streams two years of a fleet to a%n"
+              + "DataNode that keeps one, at one size and at ten times that size:%n")
+  private StreamedYears streamed;
 
   private final PrintWriter out;
   private final LocalNode.Launcher launcher;
@@ -87,51 +100,73 @@ public final class YearsBench implements Callable<Integer> {
       System.err.println("bench: " + FLAG + " needs the I/O counters of Linux in /proc");
       return 2;
     }
-    if (series < 1
-        || batch < 1
-        || fleets.stream().anyMatch(edges -> edges < 1 || readings(edges) < READINGS_MIN)) {
+    if (sites < 1 || rounds < 1 || idleSeconds < 1 || days < 1 || days > DAYS_MAX) {
       System.err.println(
-          "bench: --fleets, --series and --batch must be at least 1, and --points must give each series at least "
-              + READINGS_MIN
-              + " points");
+          "bench: --sites, --rounds and --idle-seconds must be at least 1, and --days from 1 to "
+              + DAYS_MAX);
       return 2;
     }
-    List<String> results = new ArrayList<>();
+    // Scrubbing would count as reading, and would reject the sparse files.
+    settings.putIfAbsent("dn_scrub_interval_in_ms", "0");
     try {
-      for (int edges : fleets) {
-        for (long readings : List.of(readings(edges), GROWTH * readings(edges))) {
-          Figures figures =
-              measure(new YearsRun.Shape(edges, oneDatabase ? 1 : edges, series, readings, batch));
-          System.err.println(figures.json(""));
-          results.add(figures.json(""));
-        }
+      if (streamed != null) {
+        return streamed.run(launcher, settings, heap, keep, out);
       }
-    } catch (WrongResultException e) {
+      measureParts();
+      return 0;
+    } catch (WrongResultException | IOException e) {
       System.err.println("bench: no figures: " + e.getMessage());
       return 1;
     }
-    out.println("[" + String.join(", ", results) + "]");
-    return 0;
   }
 
-  private long readings(int edges) {
-    return points / edges / series;
-  }
-
-  private Figures measure(YearsRun.Shape shape) throws Exception {
-    // The TTL must act at once, and scrubbing would count as reading.
-    Map<String, String> all =
-        new HashMap<>(Map.of("dn_clock_steady_time_in_ms", "0", "dn_scrub_interval_in_ms", "0"));
-    all.putAll(settings);
-    try (ScratchFolder folder = new ScratchFolder("sluice-bench");
-        LocalCluster cloud = new LocalCluster("cloud", folder.path(), launcher, all)) {
+  private void measureParts() throws Exception {
+    try (var folder = new ScratchFolder("sluice-bench")) {
       if (keep) {
         folder.keep();
-        System.err.println("kept: " + folder.path());
       }
-      cloud.addConfigNode().start();
-      cloud.addDataNode(Map.of("SLUICE_HEAP", heap)).start();
-      return new YearsRun(shape, cloud).run();
+      System.err.println("Working in " + folder.path());
+      var table = new YearsTable();
+      for (Part part : parts) {
+        System.err.println("Part " + part);
+        measure(part, folder.path().resolve(part.name()), table);
+      }
+      table.lines().forEach(out::println);
     }
+  }
+
+  private void measure(Part part, Path directory, YearsTable table) throws Exception {
+    try (var servers =
+        new ServerPair(directory, launcher.alone().with(Map.of("SLUICE_HEAP", heap)), settings)) {
+      servers.start();
+      switch (part) {
+        case AGED -> {
+          var cloud = new AgedCloud(servers, sites, days);
+          cloud.build(table);
+          new AgedQueries(cloud, servers).measure(table, rounds, idleSeconds);
+        }
+        case LATEST -> measureLatestValues(servers, table);
+        case DELETIONS -> new DeletionStarts(servers, rounds).measure(table);
+        case SIZE -> new MixSize(servers).measure(table);
+      }
+    }
+  }
+
+  /** Repeats the charts of {@code bench --queries} with its defaults, and reports one of them. */
+  private void measureLatestValues(ServerPair servers, YearsTable table) throws Exception {
+    var fleet = new ChartFleet(sites, ChartBench.HOURS, System.currentTimeMillis());
+    ChartBench.Timing latest =
+        new ChartBench(fleet, kind -> true, ChartBench.WARM_UPS, ChartBench.RUNS)
+            .measure(servers).stream()
+                .filter(timing -> timing.chart().name().equals(ChartFleet.LATEST))
+                .findFirst()
+                .orElseThrow();
+    table.add(
+        String.format(
+            Locale.ROOT,
+            "Latest values of %,d series on a young node, ms",
+            latest.chart().values()),
+        latest.ownMs(),
+        latest.peerMs());
   }
 }

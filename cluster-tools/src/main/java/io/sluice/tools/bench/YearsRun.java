@@ -22,12 +22,6 @@ final class YearsRun {
    */
   private static final long MARGIN_MS = TimeUnit.DAYS.toMillis(7);
 
-  /** Longer than the pause between two rounds of compaction. */
-  private static final int QUIET_SECONDS = 3;
-
-  /** Heartbeats transfer less than this in {@link #QUIET_SECONDS}. */
-  private static final long QUIET_BYTES = 64 << 10;
-
   private static final String WARM_UP_DEVICE = "root.warmup.d";
 
   private final Shape shape;
@@ -74,13 +68,13 @@ final class YearsRun {
     try (BenchClient client = BenchClient.of(cloud)) {
       client.flush();
     }
-    awaitQuiet();
+    node.awaitQuiet();
     measureFiles(writtenBytes + ProcessIo.of(node.pid()).writtenBytes());
 
     node.stop();
     restart("restart");
     figures.put("heap_mb", (double) node.liveHeapBytes() / 1e6);
-    awaitQuiet();
+    node.awaitQuiet();
     queryAndCheck();
     return figures;
   }
@@ -141,15 +135,6 @@ final class YearsRun {
     node.start();
     figures.put(name + "_s", Figures.secondsSince(startNs));
     figures.put(name + "_cpu_s", node.cpuSeconds());
-  }
-
-  /** Waits until the node has finished its merges and removals. */
-  private void awaitQuiet() throws Exception {
-    long before;
-    do {
-      before = ProcessIo.of(node.pid()).totalBytes();
-      TimeUnit.SECONDS.sleep(QUIET_SECONDS);
-    } while (ProcessIo.of(node.pid()).totalBytes() - before > QUIET_BYTES);
   }
 
   private void measureFiles(long writtenBytes) throws IOException {

@@ -1,6 +1,7 @@
 package io.sluice.tools.local;
 
 import io.sluice.common.file.ByteOrderMarks;
+import io.sluice.common.file.ProcessIo;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +24,12 @@ public final class LocalNode implements AutoCloseable {
   private static final long STOP_MS_MAX = 60_000;
   private static final long POLL_MS = 20;
   private static final String READY = "ready";
+
+  /** Longer than the pause between two rounds of compaction, and before the first rollup. */
+  private static final int QUIET_SECONDS = 5;
+
+  /** Heartbeats transfer less than this in {@link #QUIET_SECONDS}. */
+  private static final long QUIET_BYTES = 96 << 10;
 
   /** If this variable is not empty, the launcher does not size the heap by the machine's memory. */
   private static final String SHARED_MACHINE = "SLUICE_SHARED_MACHINE";
@@ -55,7 +62,14 @@ public final class LocalNode implements AutoCloseable {
 
     /** Like {@link #fromSystem}, for nodes that size their memory as if they were alone. */
     public static Launcher withDefaultMemory() {
-      return fromSystem().with(Map.of(SHARED_MACHINE, ""));
+      return fromSystem().alone();
+    }
+
+    /**
+     * Returns a launcher for nodes that choose their memory and collector for the whole machine.
+     */
+    public Launcher alone() {
+      return with(Map.of(SHARED_MACHINE, ""));
     }
 
     /** Returns a launcher with further environment variables. */
@@ -141,6 +155,15 @@ public final class LocalNode implements AutoCloseable {
             role + " in " + home + " is not ready after " + START_MS_MAX + " ms: " + lastWords());
       }
     }
+  }
+
+  /** Waits until the node has finished its merges, removals and rollups. Needs Linux. */
+  public void awaitQuiet() throws IOException, InterruptedException {
+    long before;
+    do {
+      before = ProcessIo.of(pid()).totalBytes();
+      TimeUnit.SECONDS.sleep(QUIET_SECONDS);
+    } while (ProcessIo.of(pid()).totalBytes() - before > QUIET_BYTES);
   }
 
   /** Changes a setting for the next start, or for LOAD CONFIGURATION when the node runs. */

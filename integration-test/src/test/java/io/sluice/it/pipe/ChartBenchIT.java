@@ -17,7 +17,7 @@ class ChartBenchIT {
   void measuresTheFourCharts() throws Exception {
     var fleet = new ChartFleet(3, 2, System.currentTimeMillis());
 
-    List<String> table = new ChartBench(Build.launcher(), fleet, kind -> true, 0, 1).run();
+    List<String> table = new ChartBench(fleet, kind -> true, 0, 1).run(Build.launcher());
 
     assertThat(String.join(" ", table).replaceAll(" +", " "))
         .containsSubsequence(

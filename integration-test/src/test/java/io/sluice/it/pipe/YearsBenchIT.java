@@ -35,6 +35,11 @@ class YearsBenchIT {
   }
 
   @Test
+  void rejectsAnAgeOverTheLimit() {
+    assertThat(bench("--days 3651")).isEqualTo(2);
+  }
+
+  @Test
   void rejectsTooFewPoints() {
     assertThat(bench("--fleets 1000 --points 1000000")).isEqualTo(2);
     assertThat(printed.toString()).isEmpty();

@@ -1,7 +1,5 @@
 package io.sluice.maintenance.checksum;
 
-import io.sluice.common.config.Parameters;
-import io.sluice.common.file.UuidDirectories;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.time.TimeRange;
@@ -21,11 +19,9 @@ import io.sluice.storage.tsfile.read.ReadCacheOptions;
 import io.sluice.storage.tsfile.read.SealedFileReader;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -54,20 +50,11 @@ public final class RegionChecksums {
       throw new IOException(node.directory() + " holds no DataNode");
     }
     SortedMap<UUID, Path> regions = new TreeMap<>();
-    for (Path data : node.settings().folders(Parameters.DN_DATA_DIR)) {
-      addRegions(data, regions);
+    for (RegionFolder region : node.regions()) {
+      regions.put(UUID.fromString(region.root().getFileName().toString()), region.root());
     }
     for (Path directory : regions.values()) {
       describe(directory).ifPresent(out::println);
-    }
-  }
-
-  /** The regions of a shared log are inside its directory. */
-  private static void addRegions(Path parent, Map<UUID, Path> regions) throws IOException {
-    Path all = parent.resolve("regions");
-    for (UUID id : Files.isDirectory(all) ? UuidDirectories.in(all) : List.<UUID>of()) {
-      regions.put(id, all.resolve(id.toString()));
-      addRegions(regions.get(id), regions);
     }
   }
 

@@ -4,9 +4,13 @@ import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
 import io.sluice.common.config.SettingsException;
 import io.sluice.common.config.StoredSettings;
+import io.sluice.common.file.UuidDirectories;
 import io.sluice.common.rpc.BackupPart;
+import io.sluice.storage.region.store.RegionFolder;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,6 +81,25 @@ public record NodeHome(
               .formatted(directory));
     }
     return id;
+  }
+
+  /** Returns the directories of all logs and regions. Some may have no manifest. */
+  public List<RegionFolder> regions() throws IOException {
+    List<RegionFolder> regions = new ArrayList<>();
+    for (Path data : settings.folders(Parameters.DN_DATA_DIR)) {
+      addRegions(data, regions);
+    }
+    return regions;
+  }
+
+  /** The regions of a shared log are inside its directory. */
+  private static void addRegions(Path parent, List<RegionFolder> regions) throws IOException {
+    Path all = parent.resolve("regions");
+    for (UUID id : Files.isDirectory(all) ? UuidDirectories.in(all) : List.<UUID>of()) {
+      Path directory = all.resolve(id.toString());
+      regions.add(new RegionFolder(directory));
+      addRegions(directory, regions);
+    }
   }
 
   /** Returns the Raft directory that the ConfigNode of the given cluster has. */

@@ -2,7 +2,6 @@ package io.sluice.maintenance.identity;
 
 import io.sluice.common.config.Parameters;
 import io.sluice.common.file.DurableFiles;
-import io.sluice.common.file.UuidDirectories;
 import io.sluice.common.node.UnfinishedCommand;
 import io.sluice.common.raft.log.LiveLog;
 import io.sluice.common.raft.log.LogRecovery;
@@ -129,23 +128,14 @@ public final class NewIdentity {
   /** Returns the directories of all logs and regions, after checking their manifests. */
   private List<RegionFolder> readRegions() throws IOException {
     List<RegionFolder> regions = new ArrayList<>();
-    for (Path data : home.settings().folders(Parameters.DN_DATA_DIR)) {
-      readRegions(data, regions);
-    }
-    return regions;
-  }
-
-  private static void readRegions(Path parent, List<RegionFolder> regions) throws IOException {
-    Path directory = parent.resolve("regions");
-    for (UUID id : Files.isDirectory(directory) ? UuidDirectories.in(directory) : List.<UUID>of()) {
-      RegionFolder region = new RegionFolder(directory.resolve(id.toString()));
+    for (RegionFolder region : home.regions()) {
       Optional<Path> manifest = Manifest.newestIn(region.root());
       if (manifest.isPresent()) {
         ManifestListing.read(manifest.get(), region.files());
         regions.add(region);
       }
-      readRegions(region.root(), regions);
     }
+    return regions;
   }
 
   private List<MetadataRecord> changes(ClusterImage image, String name) {

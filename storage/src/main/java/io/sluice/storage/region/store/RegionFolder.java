@@ -100,7 +100,7 @@ public record RegionFolder(Path root) {
   }
 
   /** The file of a sealed memtable whose range ends at {@code end}. */
-  Path sealed(long end) {
+  public Path sealed(long end) {
     return files().resolve(String.format("%020d.tsfile", end));
   }
 

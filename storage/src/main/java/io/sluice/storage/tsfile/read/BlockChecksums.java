@@ -75,6 +75,23 @@ public final class BlockChecksums {
     }
   }
 
+  /** Knows the content of a file without reading it. */
+  public interface Source {
+    /** Returns the CRC32C of a range of bytes. */
+    int checksumOf(long offset, int length);
+  }
+
+  /** Stores the checksums of a large sparse file, without reading its holes. */
+  public static void create(FileKey key, Source source) {
+    var checksums = new BlockChecksums(key);
+    for (long offset = 0; offset < key.lengthBytes(); offset += checksums.blockBytes) {
+      int length = (int) Math.min(checksums.blockBytes, key.lengthBytes() - offset);
+      checksums.bytes.putInt(source.checksumOf(offset, length));
+    }
+    checksums.bytes.putInt(checksums.ownChecksum());
+    checksums.store(key.path());
+  }
+
   /**
    * Verifies a whole file. If it is large, stores its checksums unless they are already there.
    *

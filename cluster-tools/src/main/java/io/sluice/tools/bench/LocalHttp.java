@@ -1,0 +1,98 @@
+package io.sluice.tools.bench;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.URI;
+import java.net.URLConnection;
+import java.util.Base64;
+import java.util.DoubleSummaryStatistics;
+import java.util.regex.Pattern;
+
+/** Sends HTTP requests to a new node or to a {@link Peer} on this machine. */
+record LocalHttp(int port) {
+  private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?([eE][-+]?\\d+)?");
+
+  byte[] post(String path, String body) throws IOException {
+    URLConnection request = open(path);
+    request.setRequestProperty("Content-Type", "text/plain");
+    request.setDoOutput(true);
+    try (OutputStream out = request.getOutputStream()) {
+      out.write(body.getBytes(UTF_8));
+    }
+    return answer(request);
+  }
+
+  byte[] query(String sql) throws IOException {
+    return post("/rest/v2/query", statement(sql));
+  }
+
+  void execute(String sql) throws IOException {
+    post("/rest/v2/nonQuery", statement(sql));
+  }
+
+  /** Returns the sum of the samples on the metrics page whose lines begin with a text. */
+  double metric(String prefix) throws IOException {
+    return new String(answer(open("/metrics")), UTF_8)
+        .lines()
+        .filter(line -> line.startsWith(prefix))
+        .map(line -> Double.valueOf(line.substring(line.lastIndexOf(' ') + 1)))
+        .reduce(Double::sum)
+        .orElseThrow(() -> new IOException("port " + port + " has no metric " + prefix));
+  }
+
+  /** Both servers write timestamps as integers, and values as fractions or strings in arrays. */
+  private static DoubleSummaryStatistics valuesIn(byte[] answer) throws IOException {
+    var values = new DoubleSummaryStatistics();
+    try (JsonParser json = new JsonFactory().createParser(answer)) {
+      for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
+        if (token != JsonToken.VALUE_NUMBER_INT
+            && json.getParsingContext().inArray()
+            && NUMBER.matcher(json.getText()).matches()) {
+          values.accept(Double.parseDouble(json.getText()));
+        }
+      }
+    }
+    return values;
+  }
+
+  /** Checks the number and the sum of the values that a query has returned. */
+  static void check(String query, byte[] answer, long count, double sum, double tolerance)
+      throws IOException, WrongResultException {
+    DoubleSummaryStatistics found = valuesIn(answer);
+    if (found.getCount() != count || Math.abs(found.getSum() - sum) > tolerance * (double) count) {
+      throw new WrongResultException(
+          "%s returned %s values with the sum %s instead of %s with the sum %s: %s"
+              .formatted(
+                  query,
+                  found.getCount(),
+                  found.getSum(),
+                  count,
+                  sum,
+                  new String(answer, 0, Math.min(200, answer.length), UTF_8)));
+    }
+  }
+
+  private static String statement(String sql) {
+    return "{\"row_limit\": 1000000, \"sql\": \"" + sql + "\"}";
+  }
+
+  private URLConnection open(String path) throws IOException {
+    URLConnection request = URI.create("http://127.0.0.1:" + port + path).toURL().openConnection();
+    request.setRequestProperty(
+        "Authorization",
+        "Basic " + Base64.getEncoder().encodeToString("root:root".getBytes(UTF_8)));
+    return request;
+  }
+
+  private static byte[] answer(URLConnection request) throws IOException {
+    try (InputStream in = request.getInputStream()) {
+      return in.readAllBytes();
+    }
+  }
+}
