@@ -16,7 +16,9 @@ import org.apache.tsfile.enums.TSDataType;
  * day. The series {@link #CHARTED} has a reading per second for the last year.
  */
 final class AgedCloud {
+  /** The command {@code bench-history} ages only the databases with this prefix. */
   static final String SITE_PREFIX = "root.bench_aged_";
+
   static final String CHARTED = "plant.d0.s0";
 
   /** Queries of this device load classes without reading the files of a site. */
@@ -25,7 +27,9 @@ final class AgedCloud {
   static final double SETPOINT = 72.5;
   static final double LATEST = 21.25;
 
+  /** As many as {@code bench-history} adds. */
   private static final int FILES_PER_DAY = 3;
+
   private static final long DAY_MS = TimeUnit.DAYS.toMillis(1);
 
   private final ServerPair servers;

@@ -51,12 +51,14 @@ final class AgedQueries {
     for (int round = 1; round <= rounds; round++) {
       System.err.printf("Queries after a start, round %d of %d%n", round, rounds);
       node.stop();
+      long startNs = System.nanoTime();
       node.start();
+      samples("Start, s").own().add(Figures.secondsSince(startNs));
       node.awaitQuiet();
       servers.http().query(chartOf(AgedCloud.WARM_UP_DEVICE));
       servers.http().query("SELECT LAST * FROM " + AgedCloud.WARM_UP_DEVICE);
-      measureCharts();
       measureLatestValues();
+      measureCharts();
     }
     results.forEach((title, samples) -> table.add(title, samples.own(), samples.peer()));
   }
@@ -126,9 +128,10 @@ final class AgedQueries {
     samples(all + ", repeated, CPU s").own().add(costOf(query, 1, count, sum).cpuSeconds());
   }
 
+  /** Reads the last site, so that the first stays cold for its chart. */
   private void measureLatestValues() throws Exception {
     String title = "`SELECT LAST` of a site with 100 setpoints of its first day";
-    String query = "SELECT LAST * FROM " + AgedCloud.SITE_PREFIX + "0.**";
+    String query = "SELECT LAST * FROM " + AgedCloud.SITE_PREFIX + (cloud.sites() - 1) + ".**";
     int series = Plant.DEVICES * Plant.SERIES_PER_DEVICE;
     double sum =
         Plant.DEVICES * AgedCloud.SETPOINT

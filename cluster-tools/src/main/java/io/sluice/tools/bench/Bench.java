@@ -180,6 +180,11 @@ public final class Bench implements Callable<Integer> {
   private boolean lineProtocol;
 
   public static void main(String[] arguments) {
+    // A signal to this process alone would leave the servers running.
+    Runtime.getRuntime()
+        .addShutdownHook(
+            new Thread(
+                () -> ProcessHandle.current().descendants().forEach(ProcessHandle::destroy)));
     System.exit(new CommandLine(asked(List.of(arguments))).execute(arguments));
   }
 

@@ -34,7 +34,7 @@ final class DeletionStarts {
         startCpuSecondsAfter(MANY) / few);
   }
 
-  /** Each deletion removes a minute of another day. */
+  /** Each deletion names a minute of another day. It is recorded although it finds no point. */
   private double startCpuSecondsAfter(int total) throws Exception {
     try (BenchClient client = servers.connect()) {
       writeRows(client, total * DAY_MS - 1);
@@ -53,7 +53,7 @@ final class DeletionStarts {
       node.stop();
       node.start();
       try (BenchClient client = servers.connect()) {
-        client.awaitCount(Plant.DATABASE + ".d0", points / Plant.DEVICES);
+        client.awaitSum("SELECT count(*) FROM " + Plant.DATABASE + ".d0", points / Plant.DEVICES);
         seconds.add(node.cpuSeconds());
         client.awaitCount(Plant.DATABASE, points);
       }

@@ -8,8 +8,8 @@ import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.HttpURLConnection;
 import java.net.URI;
-import java.net.URLConnection;
 import java.util.Base64;
 import java.util.DoubleSummaryStatistics;
 import java.util.regex.Pattern;
@@ -19,7 +19,7 @@ record LocalHttp(int port) {
   private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?([eE][-+]?\\d+)?");
 
   byte[] post(String path, String body) throws IOException {
-    URLConnection request = open(path);
+    HttpURLConnection request = open(path);
     request.setRequestProperty("Content-Type", "text/plain");
     request.setDoOutput(true);
     try (OutputStream out = request.getOutputStream()) {
@@ -82,15 +82,26 @@ record LocalHttp(int port) {
     return "{\"row_limit\": 1000000, \"sql\": \"" + sql + "\"}";
   }
 
-  private URLConnection open(String path) throws IOException {
-    URLConnection request = URI.create("http://127.0.0.1:" + port + path).toURL().openConnection();
+  private HttpURLConnection open(String path) throws IOException {
+    var request =
+        (HttpURLConnection) URI.create("http://127.0.0.1:" + port + path).toURL().openConnection();
     request.setRequestProperty(
         "Authorization",
         "Basic " + Base64.getEncoder().encodeToString("root:root".getBytes(UTF_8)));
     return request;
   }
 
-  private static byte[] answer(URLConnection request) throws IOException {
+  private static byte[] answer(HttpURLConnection request) throws IOException {
+    if (request.getResponseCode() >= HttpURLConnection.HTTP_BAD_REQUEST) {
+      try (InputStream error = request.getErrorStream()) {
+        throw new IOException(
+            "%s failed with status %s: %s"
+                .formatted(
+                    request.getURL(),
+                    request.getResponseCode(),
+                    error == null ? "" : new String(error.readAllBytes(), UTF_8)));
+      }
+    }
     try (InputStream in = request.getInputStream()) {
       return in.readAllBytes();
     }

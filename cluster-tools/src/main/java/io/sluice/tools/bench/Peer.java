@@ -3,7 +3,6 @@ package io.sluice.tools.bench;
 import io.sluice.common.thread.Backoff;
 import io.sluice.common.time.MonotonicClock;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -45,7 +44,7 @@ record Peer(Process process, LocalHttp http) {
       try {
         http.post("/health", "");
         return;
-      } catch (ConnectException e) {
+      } catch (IOException e) {
         if (backoff.expired() || !process.isAlive()) {
           stop();
           throw new IOException(PROGRAM + " has not started", e);

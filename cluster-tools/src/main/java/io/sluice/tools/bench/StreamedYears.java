@@ -73,8 +73,8 @@ final class StreamedYears {
             LocalCluster cloud = new LocalCluster("cloud", folder.path(), launcher, all)) {
           if (keep) {
             folder.keep();
-            System.err.println("kept: " + folder.path());
           }
+          System.err.println((keep ? "kept: " : "Working in ") + folder.path());
           cloud.addConfigNode().start();
           cloud.addDataNode(Map.of("SLUICE_HEAP", heap)).start();
           var shape = new YearsRun.Shape(edges, oneDatabase ? 1 : edges, series, readings, batch);

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -29,6 +30,9 @@ public final class YearsBench implements Callable<Integer> {
 
   private static final int DAYS_MAX = 3_650;
 
+  private static final List<String> TABLE_OPTIONS =
+      List.of("--parts", "--sites", "--days", "--rounds", "--idle-seconds");
+
   private enum Part {
     /** An {@link AgedCloud}. */
     AGED,
@@ -37,6 +41,8 @@ public final class YearsBench implements Callable<Integer> {
     DELETIONS,
     SIZE
   }
+
+  @CommandLine.Spec private CommandLine.Model.CommandSpec command;
 
   @CommandLine.Option(names = FLAG, description = "this benchmark")
   @SuppressWarnings("UnusedVariable") // Bench has already acted on the flag.
@@ -104,6 +110,14 @@ public final class YearsBench implements Callable<Integer> {
       System.err.println(
           "bench: --sites, --rounds and --idle-seconds must be at least 1, and --days from 1 to "
               + DAYS_MAX);
+      return 2;
+    }
+    if (streamed != null
+        && TABLE_OPTIONS.stream()
+            .anyMatch(command.commandLine().getParseResult()::hasMatchedOption)) {
+      System.err.println(
+          "bench: --fleets, --series, --points, --batch and --one-database cannot be combined with "
+              + String.join(", ", TABLE_OPTIONS));
       return 2;
     }
     // Scrubbing would count as reading, and would reject the sparse files.

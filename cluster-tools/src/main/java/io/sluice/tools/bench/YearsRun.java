@@ -1,5 +1,7 @@
 package io.sluice.tools.bench;
 
+import static io.sluice.tools.bench.AgedCloud.WARM_UP_DEVICE;
+
 import io.sluice.common.file.ProcessIo;
 import io.sluice.tools.figures.Figures;
 import io.sluice.tools.fleet.StreamingFleet;
@@ -21,8 +23,6 @@ final class YearsRun {
    * The check of the points leaves out this much time after the cutoff, which follows the clock.
    */
   private static final long MARGIN_MS = TimeUnit.DAYS.toMillis(7);
-
-  private static final String WARM_UP_DEVICE = "root.warmup.d";
 
   private final Shape shape;
   private final LocalCluster cloud;

@@ -26,10 +26,12 @@ public final class LocalNode implements AutoCloseable {
   private static final String READY = "ready";
 
   /** Longer than the pause between two rounds of compaction, and before the first rollup. */
-  private static final int QUIET_SECONDS = 5;
+  private static final int QUIET_SECONDS = 7;
 
   /** Heartbeats transfer less than this in {@link #QUIET_SECONDS}. */
-  private static final long QUIET_BYTES = 96 << 10;
+  private static final long QUIET_BYTES = 128 << 10;
+
+  private static final long BUSY_SECONDS_MAX = 3_600;
 
   /** If this variable is not empty, the launcher does not size the heap by the machine's memory. */
   private static final String SHARED_MACHINE = "SLUICE_SHARED_MACHINE";
@@ -159,11 +161,14 @@ public final class LocalNode implements AutoCloseable {
 
   /** Waits until the node has finished its merges, removals and rollups. Needs Linux. */
   public void awaitQuiet() throws IOException, InterruptedException {
-    long before;
-    do {
-      before = ProcessIo.of(pid()).totalBytes();
+    for (long waited = 0; waited < BUSY_SECONDS_MAX; waited += QUIET_SECONDS) {
+      long before = ProcessIo.of(pid()).totalBytes();
       TimeUnit.SECONDS.sleep(QUIET_SECONDS);
-    } while (ProcessIo.of(pid()).totalBytes() - before > QUIET_BYTES);
+      if (ProcessIo.of(pid()).totalBytes() - before <= QUIET_BYTES) {
+        return;
+      }
+    }
+    throw new IOException(role + " in " + home + " is busy after " + BUSY_SECONDS_MAX + " s");
   }
 
   /** Changes a setting for the next start, or for LOAD CONFIGURATION when the node runs. */

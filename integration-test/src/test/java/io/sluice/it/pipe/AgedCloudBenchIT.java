@@ -42,6 +42,14 @@ class AgedCloudBenchIT {
 
   @Test
   @Tag("long")
+  void theNodeKeepsItsOtherPointsThroughDeletionsAndStarts() {
+    bench("--parts DELETIONS --rounds 1 --heap 512m");
+
+    assertThat(figure("after 300 deletions")).isPositive();
+  }
+
+  @Test
+  @Tag("long")
   void theMixKeepsEveryBitInLittleSpace() {
     bench("--parts SIZE --heap 512m");
 

@@ -40,6 +40,11 @@ class YearsBenchIT {
   }
 
   @Test
+  void rejectsOptionsOfBothModes() {
+    assertThat(bench("--parts SIZE --fleets 1 --series 1 --points 10")).isEqualTo(2);
+  }
+
+  @Test
   void rejectsTooFewPoints() {
     assertThat(bench("--fleets 1000 --points 1000000")).isEqualTo(2);
     assertThat(printed.toString()).isEmpty();

@@ -172,9 +172,7 @@ public final class InsertedHistory {
     }
   }
 
-  /**
-   * Encodes a drifting FLOAT as the node would store it. The readings lie between whole seconds.
-   */
+  /** Encodes a drifting FLOAT that a PLC has scaled. The readings lie between whole seconds. */
   private static SparseFiles.Chunk encode(long fromMs, long toMs) {
     var schema =
         new MeasurementSchema("s0", TSDataType.FLOAT, TSEncoding.PLAIN, CompressionType.ZSTD);
