@@ -19,7 +19,9 @@ final class AgedCloud {
   /** The command {@code bench-history} ages only the databases with this prefix. */
   static final String SITE_PREFIX = "root.bench_aged_";
 
-  static final String CHARTED = "plant.d0.s0";
+  static final String CHARTED_DEVICE = "plant.d0";
+  static final String CHARTED_MEASUREMENT = "s0";
+  private static final String CHARTED = CHARTED_DEVICE + "." + CHARTED_MEASUREMENT;
 
   /** Queries of this device load classes without reading the files of a site. */
   static final String WARM_UP_DEVICE = "root.warmup.d";

@@ -68,7 +68,10 @@ final class AgedQueries {
     long points = 0;
     try (BenchClient client = servers.connect();
         SessionDataSet result =
-            client.session().executeQueryStatement("SELECT s0 FROM " + chartedDevice("0"))) {
+            client
+                .session()
+                .executeQueryStatement(
+                    "SELECT " + AgedCloud.CHARTED_MEASUREMENT + " FROM " + chartedDevice("0"))) {
       SessionDataSet.DataIterator rows = result.iterator();
       for (int count = readWindow(rows); count > 0; count = readWindow(rows)) {
         points += count;
@@ -187,8 +190,8 @@ final class AgedQueries {
   }
 
   private String chartOf(String device) {
-    return "SELECT min_value(s0), max_value(s0), avg(s0) FROM %s GROUP BY ([%s, %s), 9h)"
-        .formatted(device, cloud.chartStartMs(), chartEndMs());
+    return "SELECT min_value(%1$s), max_value(%1$s), avg(%1$s) FROM %2$s GROUP BY ([%3$s, %4$s), 9h)"
+        .formatted(AgedCloud.CHARTED_MEASUREMENT, device, cloud.chartStartMs(), chartEndMs());
   }
 
   private long chartEndMs() {
@@ -196,7 +199,7 @@ final class AgedQueries {
   }
 
   private static String chartedDevice(String site) {
-    return AgedCloud.SITE_PREFIX + site + ".plant.d0";
+    return AgedCloud.SITE_PREFIX + site + "." + AgedCloud.CHARTED_DEVICE;
   }
 
   private Samples samples(String title) {

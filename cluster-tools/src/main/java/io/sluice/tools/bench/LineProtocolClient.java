@@ -3,7 +3,6 @@ package io.sluice.tools.bench;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -25,12 +24,7 @@ record LineProtocolClient(int port, String database, String token) {
       out.write(body);
     }
     if (request.getResponseCode() != HttpURLConnection.HTTP_NO_CONTENT) {
-      try (InputStream error = request.getErrorStream()) {
-        throw new IOException(
-            "A write failed with status "
-                + request.getResponseCode()
-                + (error == null ? "" : ": " + new String(error.readAllBytes(), UTF_8)));
-      }
+      throw LocalHttp.failure(request);
     }
   }
 }

@@ -91,16 +91,21 @@ record LocalHttp(int port) {
     return request;
   }
 
+  /** Describes a request that has an unexpected status. */
+  static IOException failure(HttpURLConnection request) throws IOException {
+    try (InputStream error = request.getErrorStream()) {
+      return new IOException(
+          "%s failed with status %s: %s"
+              .formatted(
+                  request.getURL(),
+                  request.getResponseCode(),
+                  error == null ? "" : new String(error.readAllBytes(), UTF_8)));
+    }
+  }
+
   private static byte[] answer(HttpURLConnection request) throws IOException {
     if (request.getResponseCode() >= HttpURLConnection.HTTP_BAD_REQUEST) {
-      try (InputStream error = request.getErrorStream()) {
-        throw new IOException(
-            "%s failed with status %s: %s"
-                .formatted(
-                    request.getURL(),
-                    request.getResponseCode(),
-                    error == null ? "" : new String(error.readAllBytes(), UTF_8)));
-      }
+      throw failure(request);
     }
     try (InputStream in = request.getInputStream()) {
       return in.readAllBytes();
