@@ -273,7 +273,7 @@ public final class CompactionPlan {
   private NavigableSet<Long> deletions() {
     if (deletions == null) {
       deletions = new TreeSet<>();
-      image.hidden().forEach((key, all) -> all.forEach(one -> deletions.add(one.atIndex())));
+      image.hidden().forEachDeletion(one -> deletions.add(one.atIndex()));
       deletions.addAll(image.typeChanges().keySet());
     }
     return deletions;
@@ -283,9 +283,7 @@ public final class CompactionPlan {
     long[] last = {0};
     image
         .hidden()
-        .forEach(
-            (key, all) ->
-                all.forEach(one -> last[0] = Math.max(last[0], one.series() ? one.atIndex() : 0)));
+        .forEachDeletion(one -> last[0] = Math.max(last[0], one.series() ? one.atIndex() : 0));
     return last[0];
   }
 }

@@ -89,7 +89,7 @@ public final class DeletionPlan {
       return;
     }
     Set<Hidden> all = new HashSet<>();
-    tombstones.forEach((series, history) -> all.addAll(history));
+    tombstones.forEachDeletion(all::add);
     List<Hidden> added = all.stream().filter(one -> !deletions.contains(one)).toList();
     mostlyDeleted.entrySet().removeIf(file -> !file.getValue() && touch(added, file.getKey()));
     known = tombstones;

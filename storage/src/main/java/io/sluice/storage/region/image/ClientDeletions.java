@@ -21,6 +21,9 @@ public final class ClientDeletions {
    * deletion covers it.
    */
   public static Optional<DeletionAt> firstAfter(RegionImage image, long index, UUID receiver) {
+    if (image.lastDeletion() <= index) {
+      return Optional.empty();
+    }
     First first = new First(index);
     image
         .hidden()

@@ -252,7 +252,7 @@ public record RegionImage(
         || quarantine.pipes().contains(pipeNumber);
   }
 
-  /** Log index of the newest deletion, 0 for none. Takes time proportional to their number. */
+  /** Returns the log index of the newest deletion, or 0. */
   public long lastDeletion() {
     return hidden.lastIndex();
   }

@@ -7,10 +7,16 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The deletions of a region, by series.
@@ -19,6 +25,8 @@ import java.util.function.BiConsumer;
  * Deletions are therefore stored by device: series with the same history share one list, and
  * neighboring devices with the same measurements share their names. Immutable.
  */
+@SuppressWarnings(
+    "ReferenceEquality") // Neighbors with the same history skip its hash and comparison.
 public final class Tombstones {
   static final Tombstones NONE = new Tombstones(PersistentMap.empty(), List.of(), 0, 0);
 
@@ -85,6 +93,16 @@ public final class Tombstones {
         });
   }
 
+  /**
+   * Visits each deletion at least once. It is cheaper than {@link #forEach}, because it skips the
+   * series of a device that share a history.
+   */
+  public void forEachDeletion(Consumer<Hidden> visitor) {
+    devices.forEach(
+        (path, device) ->
+            new HashSet<>(device.histories()).forEach(one -> one.deletions().forEach(visitor)));
+  }
+
   /** Returns changes that rebuild these deletions: one for each device and deletion. */
   public List<Change.PointsHidden> asChanges() {
     List<Change.PointsHidden> changes = new ArrayList<>();
@@ -122,61 +140,88 @@ public final class Tombstones {
     String path = changes.get(0).device();
     Device found = devices.get(path);
     Device before = found == null ? Device.EMPTY : found;
-    Map<String, DeletionHistory> changed = new HashMap<>();
+    Device named = withMeasurementsOf(changes, before);
+    DeletionHistory[] histories = named.histories().toArray(new DeletionHistory[0]);
     long newestIndex = lastIndex;
     for (Change.PointsHidden change : changes) {
-      Map<DeletionHistory, DeletionHistory> extended = new HashMap<>();
-      for (String name : change.measurements()) {
-        DeletionHistory history =
-            changed.containsKey(name) ? changed.get(name) : before.history(name);
-        changed.put(
-            name,
-            extended.computeIfAbsent(
-                history == null ? DeletionHistory.EMPTY : history,
-                old -> old.with(change.hidden(), bounds)));
-      }
+      extend(histories, named.names(), change, bounds);
       newestIndex = Math.max(newestIndex, change.hidden().atIndex());
     }
-    Device after = merged(path, before, changed);
+    long bytes =
+        DEVICE_BYTES
+            + HeapSizes.ofText(path)
+            + named.namesBytes()
+            + (long) REFERENCE_BYTES * histories.length
+            + deduplicate(histories);
     return new Tombstones(
-        devices.with(path, after),
-        after.names(),
-        heapBytes - before.heapBytes() + after.heapBytes(),
+        devices.with(
+            path, new Device(named.names(), List.of(histories), named.namesBytes(), bytes)),
+        named.names(),
+        heapBytes - before.heapBytes() + bytes,
         newestIndex);
   }
 
-  private Device merged(String path, Device before, Map<String, DeletionHistory> changed) {
-    List<String> names = new ArrayList<>(before.names());
-    changed.keySet().stream()
-        .filter(name -> before.history(name) == null)
-        .forEach(name -> names.add(name.intern()));
-    Collections.sort(names);
+  /** Gives each measurement that is new to the device an empty history. */
+  private Device withMeasurementsOf(List<Change.PointsHidden> changes, Device device) {
+    SortedSet<String> added = new TreeSet<>();
+    for (Change.PointsHidden change : changes) {
+      if (!change.measurements().equals(device.names())) {
+        change.measurements().stream()
+            .filter(name -> device.history(name) == null)
+            .forEach(name -> added.add(name.intern()));
+      }
+    }
+    if (added.isEmpty()) {
+      return device;
+    }
+    List<String> names = Stream.concat(device.names().stream(), added.stream()).sorted().toList();
+    List<DeletionHistory> histories =
+        names.stream()
+            .map(name -> Objects.requireNonNullElse(device.history(name), DeletionHistory.EMPTY))
+            .toList();
+    if (names.equals(lastNames)) {
+      return new Device(lastNames, histories, 0, device.heapBytes());
+    }
+    long namesBytes =
+        names.stream().mapToLong(name -> REFERENCE_BYTES + HeapSizes.ofText(name)).sum();
+    return new Device(names, histories, namesBytes, device.heapBytes());
+  }
 
+  /** Adds a deletion to the histories of its series, once for each distinct history. */
+  private static void extend(
+      DeletionHistory[] histories,
+      List<String> names,
+      Change.PointsHidden change,
+      List<Long> bounds) {
+    List<String> deleted = change.measurements();
+    boolean all = deleted.equals(names);
+    Map<DeletionHistory, DeletionHistory> extended = new HashMap<>();
+    DeletionHistory old = null;
+    DeletionHistory longer = null;
+    for (int i = 0; i < deleted.size(); i++) {
+      int position = all ? i : Collections.binarySearch(names, deleted.get(i));
+      if (histories[position] != old) {
+        old = histories[position];
+        longer = extended.computeIfAbsent(old, one -> one.with(change.hidden(), bounds));
+      }
+      histories[position] = longer;
+    }
+  }
+
+  /** Makes equal histories share one object, and returns the heap of those that remain. */
+  private static long deduplicate(DeletionHistory[] histories) {
     Map<DeletionHistory, DeletionHistory> distinct = new HashMap<>();
-    List<DeletionHistory> histories = new ArrayList<>();
-    for (String name : names) {
-      DeletionHistory history =
-          changed.containsKey(name) ? changed.get(name) : before.history(name);
-      histories.add(distinct.computeIfAbsent(history, first -> first));
+    long bytes = 0;
+    for (int i = 0; i < histories.length; i++) {
+      if (i == 0 || histories[i] != histories[i - 1]) {
+        DeletionHistory first = distinct.putIfAbsent(histories[i], histories[i]);
+        if (first == null) {
+          bytes += histories[i].heapBytes();
+        } else {
+          histories[i] = first;
+        }
+      }
     }
-
-    List<String> kept;
-    long namesBytes;
-    if (names.size() == before.names().size()) {
-      kept = before.names();
-      namesBytes = before.namesBytes();
-    } else if (names.equals(lastNames)) {
-      kept = lastNames;
-      namesBytes = 0;
-    } else {
-      kept = List.copyOf(names);
-      namesBytes = names.stream().mapToLong(name -> REFERENCE_BYTES + HeapSizes.ofText(name)).sum();
-    }
-    long bytes = DEVICE_BYTES + HeapSizes.ofText(path) + namesBytes;
-    bytes += (long) REFERENCE_BYTES * names.size();
-    for (DeletionHistory history : distinct.keySet()) {
-      bytes += history.heapBytes();
-    }
-    return new Device(kept, List.copyOf(histories), namesBytes, bytes);
+    return bytes;
   }
 }

@@ -20,10 +20,14 @@ final class ManifestReader {
   /** Longest possible record. */
   static final int RECORD_BYTES_MAX = 512 << 20;
 
+  private static final int BLOCK_BYTES = 64 << 10;
+
   private final Path file;
   private final FileChannel channel;
   private final long length;
   private long offset;
+  private ByteBuffer block = ByteBuffer.allocate(0);
+  private long blockOffset;
 
   /**
    * @param lastGroupOffset where the last whole group begins; the end when there is only the base
@@ -177,14 +181,24 @@ final class ManifestReader {
     if (offset + bytes > length) {
       return null;
     }
-    ByteBuffer buffer = ByteBuffer.allocate(bytes);
-    while (buffer.hasRemaining()) {
-      if (channel.read(buffer, offset + buffer.position()) < 0) {
+    if (offset < blockOffset || offset + bytes > blockOffset + block.limit()) {
+      readBlock(bytes);
+    }
+    ByteBuffer part = block.slice((int) (offset - blockOffset), bytes);
+    offset += bytes;
+    return part;
+  }
+
+  /** Reads ahead from the offset into a new buffer, so that earlier slices stay valid. */
+  private void readBlock(int bytesMin) throws IOException {
+    block = ByteBuffer.allocate((int) Math.min(length - offset, Math.max(bytesMin, BLOCK_BYTES)));
+    blockOffset = offset;
+    while (block.position() < bytesMin) {
+      if (channel.read(block, offset + block.position()) < 0) {
         throw new IOException(file + " became shorter while it was read");
       }
     }
-    offset += bytes;
-    return buffer.flip();
+    block.flip();
   }
 
   private interface Parser<T> {

@@ -7,9 +7,12 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.RegionView.Hidden;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -20,7 +23,22 @@ class TombstonesTest {
     Map<SeriesKey, List<Hidden>> all = new TreeMap<>();
     image.hidden().forEach(all::put);
     all.forEach((series, history) -> assertThat(image.hidden().get(series)).isEqualTo(history));
+    Set<Hidden> visited = new HashSet<>();
+    image.hidden().forEachDeletion(visited::add);
+    assertThat(visited).hasSameElementsAs(all.values().stream().flatMap(List::stream).toList());
     return all;
+  }
+
+  @Test
+  void seriesShareAHistoryAgainAfterACoveringDeletion() {
+    var covering =
+        new Change.PointsHidden(
+            "root.x.d", List.of("a", "b", "c"), new Hidden(new TimeRange(0, 9), 2));
+    var earlier =
+        new Change.PointsHidden("root.x.d", List.of("b"), new Hidden(new TimeRange(1, 2), 1));
+
+    assertThat(RegionImage.EMPTY.replay(earlier).replay(covering).schemaHeapBytes())
+        .isEqualTo(RegionImage.EMPTY.replay(covering).schemaHeapBytes());
   }
 
   @Test
@@ -33,8 +51,17 @@ class TombstonesTest {
       int first = random.nextInt(20);
       Hidden hidden =
           new Hidden(new TimeRange(first, first + random.nextInt(9)), index, Route.HERE, false);
+      boolean whole = random.nextInt(3) == 0;
       List<String> names =
-          IntStream.range(0, 12).filter(i -> random.nextBoolean()).mapToObj(i -> "s" + i).toList();
+          new ArrayList<>(
+              IntStream.range(0, 1 + index / 25)
+                  .filter(i -> whole || random.nextBoolean())
+                  .mapToObj(i -> "s" + i)
+                  .sorted()
+                  .toList());
+      if (random.nextBoolean()) {
+        Collections.shuffle(names, random);
+      }
       changes.add(new Change.PointsHidden(device, names, hidden));
       for (String name : names) {
         List<Hidden> history =

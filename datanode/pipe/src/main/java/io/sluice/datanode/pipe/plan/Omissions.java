@@ -85,15 +85,16 @@ public record Omissions(
 
   /** Returns the index of the newest deletion that may apply to the range with this end, or 0. */
   long lastDeletionAfter(long end) {
+    if (Math.min(image.lastDeletion(), deletedUpTo) <= end) {
+      return 0;
+    }
     long[] last = {0};
     image
         .hidden()
-        .forEach(
-            (key, all) -> {
-              for (Hidden one : all) {
-                if (end < one.atIndex() && one.atIndex() <= deletedUpTo) {
-                  last[0] = Math.max(last[0], one.atIndex());
-                }
+        .forEachDeletion(
+            one -> {
+              if (end < one.atIndex() && one.atIndex() <= deletedUpTo) {
+                last[0] = Math.max(last[0], one.atIndex());
               }
             });
     return last[0];
