@@ -22,16 +22,31 @@ import org.junit.jupiter.api.io.TempDir;
 class LauncherTest {
   private static final int SECONDS_MAX = 60;
 
-  /** A replacement for java that prints its arguments; as a node it waits and gives up. */
+  /** A short replacement for sleep that counts how often the launcher polls. */
+  private static final String SLEEP =
+      """
+      #!/usr/bin/env bash
+      echo >>"$JAVA_HOME/polls"
+      command -p sleep 0.01
+      """;
+
+  /**
+   * A replacement for java that prints its arguments. As a node, it logs a line and fails after the
+   * launcher has read the log twice, which it does at every 50th poll.
+   */
   private static final String JAVA =
       """
       #!/usr/bin/env bash
       case " $* " in *" -version "*) echo 'openjdk version "17.0.1"' >&2; exit ;; esac
       logs=$(printf '%s\\n' "$@" | sed -n 's/^-Dsluice.logs=//p')
+      await_polls() {
+        : >"$JAVA_HOME/polls"
+        while [ $(wc -l <"$JAVA_HOME/polls") -lt $1 ] && kill -0 $PPID; do command -p sleep 0.01; done
+      }
       if [ -n "$logs" ]; then
-        sleep 0.1
+        await_polls 3
         echo '2026-12-24T09:39:44Z WARN  [main] i.s.Node - Waits for a [ConfigNode] - '$LC_ALL >"$logs/node.log"
-        sleep 6
+        await_polls 102
         exit 1
       fi
       printf '%s\\n' "$@" >arguments
@@ -54,9 +69,10 @@ class LauncherTest {
 
   /** What the launcher prints to this line of a shell. */
   private String run(int status, String typed) throws Exception {
-    Path java = Files.createDirectories(folder.resolve("bin")).resolve("java");
-    Files.writeString(java, JAVA);
-    assertThat(java.toFile().setExecutable(true)).isTrue();
+    Path bin = Files.createDirectories(folder.resolve("bin"));
+    assertThat(Files.writeString(bin.resolve("java"), JAVA).toFile().setExecutable(true)).isTrue();
+    assertThat(Files.writeString(bin.resolve("sleep"), SLEEP).toFile().setExecutable(true))
+        .isTrue();
     Path script = folder.resolve("script");
     Files.writeString(script, "exec \"$LAUNCHER\" " + typed);
     ProcessBuilder builder = new ProcessBuilder("bash", script.toString());
@@ -68,6 +84,7 @@ class LauncherTest {
                 "LC_ALL", "C",
                 "LAUNCHER", launcher.toString(),
                 "JAVA_HOME", folder.toString(),
+                "PATH", bin + ":" + System.getenv("PATH"),
                 "SLUICE_LIBRARIES", folder.toString()));
     Path said = folder.resolve("said");
     Process process =
