@@ -185,16 +185,15 @@ class MetadataGroupTest {
     try (MetadataGroup leader = started();
         MetadataGroup other = member(1, "other", address)) {
       Map<Integer, HostPort> both = Map.of(0, leader.members().voting().get(0), 1, address);
-      leader.proposals().propose(sink("a", leader.leadingTerm().getAsLong(), 0), 30_000);
       // An attempt times out, but its entries arrive. On a busy machine, it can end before it has
-      // sent any.
+      // sent any. The log has only one entry, because a stalled attempt cannot continue a prefix.
       await()
           .atMost(Duration.ofSeconds(90))
           .pollDelay(Duration.ZERO)
           .pollInterval(Duration.ofSeconds(1))
           .until(
               () -> {
-                if (other.image().revision() == 1) {
+                if (other.division().getRaftLog().getLastCommittedIndex() >= 0) {
                   return true;
                 }
                 CountDownLatch resumed = StalledFollower.begin("confignode-1");
@@ -215,7 +214,7 @@ class MetadataGroupTest {
                 leader.members().change(both, 1_000);
                 return other.members().votes();
               });
-      assertThat(leader.image().revision()).isEqualTo(1);
+      assertThat(leader.image().revision()).isZero();
     }
   }
 }

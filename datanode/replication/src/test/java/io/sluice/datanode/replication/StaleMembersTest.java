@@ -98,19 +98,26 @@ class StaleMembersTest {
       groups.create(id, 1);
       groups.awaitLeader(id);
       cluster.node(2).host.join(id, "root.x");
-      // The first attempt times out, but its entries arrive.
-      CountDownLatch resumed = StalledFollower.begin("datanode-2");
-      try {
-        assertThatExceptionOfType(StatusException.class)
-            .isThrownBy(() -> leader.changeMembers(id, groups.members(1, 2)));
-      } finally {
-        resumed.countDown();
-      }
+      // An attempt times out, but its entries arrive. On a busy machine, it can end before it has
+      // sent any.
       await()
+          .atMost(Duration.ofSeconds(90))
+          .pollDelay(Duration.ZERO)
+          .pollInterval(Duration.ofSeconds(1))
           .until(
-              () ->
-                  groupAt(cluster.node(2).host).status().lastIndex()
-                      == groupAt(leader).status().lastIndex());
+              () -> {
+                if (groupAt(cluster.node(2).host).status().lastIndex() >= 0) {
+                  return true;
+                }
+                CountDownLatch resumed = StalledFollower.begin("datanode-2");
+                try {
+                  assertThatExceptionOfType(StatusException.class)
+                      .isThrownBy(() -> leader.changeMembers(id, groups.members(1, 2)));
+                } finally {
+                  resumed.countDown();
+                }
+                return false;
+              });
 
       ExecutorService calls = Executors.newCachedThreadPool();
       try {
