@@ -181,9 +181,13 @@ class MetadataGroupTest {
   @Test
   @Tag("essential")
   void aNodeThatAlreadyHasTheWholeLogBecomesAMember() throws Exception {
-    HostPort address = freeAddress();
-    try (MetadataGroup leader = started();
-        MetadataGroup other = member(1, "other", address)) {
+    try (MetadataGroup leader = started()) {
+      joinAfterAStalledAttempt(leader, freeAddress());
+    }
+  }
+
+  private void joinAfterAStalledAttempt(MetadataGroup leader, HostPort address) throws Exception {
+    try (MetadataGroup other = member(1, "other", address)) {
       Map<Integer, HostPort> both = Map.of(0, leader.members().voting().get(0), 1, address);
       // An attempt times out, but its entries arrive. On a busy machine, it can end before it has
       // sent any. The log has only one entry, because a stalled attempt cannot continue a prefix.
