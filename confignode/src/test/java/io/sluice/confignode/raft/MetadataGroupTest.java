@@ -23,7 +23,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -189,26 +188,12 @@ class MetadataGroupTest {
   private void joinAfterAStalledAttempt(MetadataGroup leader, HostPort address) throws Exception {
     try (MetadataGroup other = member(1, "other", address)) {
       Map<Integer, HostPort> both = Map.of(0, leader.members().voting().get(0), 1, address);
-      // An attempt times out, but its entries arrive. On a busy machine, it can end before it has
-      // sent any. The log has only one entry, because a stalled attempt cannot continue a prefix.
-      await()
-          .atMost(Duration.ofSeconds(90))
-          .pollDelay(Duration.ZERO)
-          .pollInterval(Duration.ofSeconds(1))
-          .until(
-              () -> {
-                if (other.division().getRaftLog().getLastCommittedIndex() >= 0) {
-                  return true;
-                }
-                CountDownLatch resumed = StalledFollower.begin("confignode-1");
-                try {
-                  assertThatThrownBy(() -> leader.members().change(both, 30_000))
-                      .isInstanceOf(IOException.class);
-                } finally {
-                  resumed.countDown();
-                }
-                return false;
-              });
+      StalledFollower.repeatUntil(
+          "confignode-1",
+          () ->
+              assertThatThrownBy(() -> leader.members().change(both, 30_000))
+                  .isInstanceOf(IOException.class),
+          () -> other.division().getRaftLog().getLastCommittedIndex() >= 0);
 
       await()
           .atMost(Duration.ofSeconds(60))

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -98,26 +97,14 @@ class StaleMembersTest {
       groups.create(id, 1);
       groups.awaitLeader(id);
       cluster.node(2).host.join(id, "root.x");
-      // An attempt times out, but its entries arrive. On a busy machine, it can end before it has
-      // sent any.
-      await()
-          .atMost(Duration.ofSeconds(90))
-          .pollDelay(Duration.ZERO)
-          .pollInterval(Duration.ofSeconds(1))
-          .until(
-              () -> {
-                if (groupAt(cluster.node(2).host).status().lastIndex() >= 0) {
-                  return true;
-                }
-                CountDownLatch resumed = StalledFollower.begin("datanode-2");
-                try {
-                  assertThatExceptionOfType(StatusException.class)
-                      .isThrownBy(() -> leader.changeMembers(id, groups.members(1, 2)));
-                } finally {
-                  resumed.countDown();
-                }
-                return false;
-              });
+      StalledFollower.repeatUntil(
+          "datanode-2",
+          () ->
+              assertThatExceptionOfType(StatusException.class)
+                  .isThrownBy(() -> leader.changeMembers(id, groups.members(1, 2))),
+          () ->
+              groupAt(cluster.node(2).host).status().lastIndex()
+                  == groupAt(leader).status().lastIndex());
 
       ExecutorService calls = Executors.newCachedThreadPool();
       try {
