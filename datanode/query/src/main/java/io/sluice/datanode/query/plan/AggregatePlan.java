@@ -134,11 +134,16 @@ final class AggregatePlan implements RowSource {
     return RowSource.of(calls.flatMap(call -> call.arguments().stream()).toList(), scans);
   }
 
-  private static List<ColumnExpression> arguments(Expression.Call call, ExpressionCompiler compiler)
+  private List<ColumnExpression> arguments(Expression.Call call, ExpressionCompiler compiler)
       throws StatusException {
+    AggregateFunction builtIn = AggregateFunctions.named(call.name());
+    boolean coversTime = builtIn != null && builtIn.coversTime();
     List<ColumnExpression> arguments = new ArrayList<>();
     for (Expression argument : Constants.columns(call)) {
-      arguments.add(compiler.compile(argument));
+      arguments.add(
+          coversTime
+              ? OwnRows.compile(argument, wanted.where(), compiler)
+              : compiler.compile(argument));
     }
     return arguments;
   }
@@ -200,8 +205,7 @@ final class AggregatePlan implements RowSource {
     return new RowsByNeighbours(scan.open(false, 0), groups, grouping);
   }
 
-  private static Groups groups(List<Input> inputs, ExpressionCompiler compiler)
-      throws StatusException {
+  private Groups groups(List<Input> inputs, ExpressionCompiler compiler) throws StatusException {
     AnswerColumns columns = new AnswerColumns();
     for (Input input : inputs) {
       columns.add(input.target(), input.aggregation(), List.of(arguments(input.call(), compiler)));

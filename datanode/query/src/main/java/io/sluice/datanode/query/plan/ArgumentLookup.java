@@ -27,7 +27,7 @@ record ArgumentLookup(Scans scans, Expression argument, Expression where, boolea
     return dependent ? null : new ArgumentLookup(scans, argument, where, /* onlyFinite= */ false);
   }
 
-  private static boolean needsOtherRows(Expression expression) {
+  static boolean needsOtherRows(Expression expression) {
     return (expression instanceof Expression.Call call
             && ScalarFunctions.needsOtherRows(call.name()))
         || expression.parts().stream().anyMatch(ArgumentLookup::needsOtherRows);

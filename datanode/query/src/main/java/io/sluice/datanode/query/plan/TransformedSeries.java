@@ -61,7 +61,7 @@ final class TransformedSeries implements RowSource {
   /**
    * Whether a call is a function of series, built in or user-defined: all but functions of rows.
    */
-  private static boolean is(Expression expression) {
+  static boolean is(Expression expression) {
     return expression instanceof Expression.Call call
         && !ScalarFunctions.ofRows(call.name())
         && !AggregateCalls.is(call);
