@@ -5,16 +5,12 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.expression.ColumnExpression;
 import io.sluice.datanode.query.operator.FilteredRows;
-import io.sluice.datanode.query.operator.SortColumn;
 import io.sluice.datanode.query.plan.SelectedSeries;
 import io.sluice.datanode.request.SummaryRequest;
 import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
-import io.sluice.sql.expression.Expression;
-import io.sluice.sql.expression.ExpressionText;
-import io.sluice.sql.statement.SortKey;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.read.RowBlocks;
@@ -45,8 +41,10 @@ final class LastPoints implements RowBlocks {
   /** The column of the series' paths. */
   static final int SERIES = 0;
 
+  static final List<String> COLUMNS = List.of("Timeseries", "Value", "DataType");
+
   private static final int BLOCK_SERIES = 1_000;
-  private static final String[] COLUMNS = {"Timeseries", "Value", "DataType"};
+
   private static final List<Statistic> WANTED = List.of(Statistic.LAST_MS, Statistic.LAST);
   private static final Map<TSDataType, Binary> TYPE_NAMES =
       Stream.of(TSDataType.values())
@@ -89,28 +87,10 @@ final class LastPoints implements RowBlocks {
       List<SelectedSeries.Found> series,
       TimeRange times,
       ColumnExpression condition) {
-    StatementResult.Rows empty = new ResultTable().text(COLUMNS).withTime().result();
+    StatementResult.Rows empty =
+        new ResultTable().text(COLUMNS.toArray(String[]::new)).withTime().result();
     return new StatementResult.Rows(
         empty.columns(), true, new LastPoints(regions, series, times, condition));
-  }
-
-  /** The keys as columns of the rows. */
-  static List<SortColumn> order(List<SortKey> given) throws StatusException {
-    List<SortColumn> keys = new ArrayList<>();
-    for (SortKey key : given) {
-      String name = ExpressionText.of(key.value());
-      int column = key.value() instanceof Expression.Time ? SortColumn.TIME : COLUMNS.length;
-      for (int i = 0; i < COLUMNS.length; i++) {
-        column = COLUMNS[i].equalsIgnoreCase(name) ? i : column;
-      }
-      if (column == COLUMNS.length) {
-        throw new StatusException(
-            StatusCode.SEMANTIC_ERROR,
-            name + " in order by clause doesn't exist in the result of last query.");
-      }
-      keys.add(new SortColumn(column, key.descending(), key.nullsFirst()));
-    }
-    return keys;
   }
 
   @Override
@@ -193,7 +173,7 @@ final class LastPoints implements RowBlocks {
 
   private static TsBlock block(List<SelectedSeries.Found> some, Point[] points) {
     long[] times = new long[points.length];
-    Binary[][] texts = new Binary[COLUMNS.length][points.length];
+    Binary[][] texts = new Binary[COLUMNS.size()][points.length];
     int rows = 0;
     for (int place = 0; place < points.length; place++) {
       if (points[place] != null) {

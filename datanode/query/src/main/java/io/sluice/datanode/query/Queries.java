@@ -6,7 +6,6 @@ import io.sluice.common.time.NanoClock;
 import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.expression.ColumnExpression;
-import io.sluice.datanode.query.operator.SortColumn;
 import io.sluice.datanode.query.plan.ColumnOrder;
 import io.sluice.datanode.query.plan.ExpressionCompiler;
 import io.sluice.datanode.query.plan.QueryContext;
@@ -136,25 +135,18 @@ public final class Queries {
   private StatementResult.Rows last(Select select, ZoneId zone, QueryMemory.Share memory)
       throws StatusException {
     List<PathPattern> patterns = Paths.ofColumns(select);
-    List<SortColumn> keys = LastPoints.order(select.orderBy());
-    // There is one row per series, so further keys have no effect, and series are read in order.
-    boolean bySeries = !keys.isEmpty() && keys.get(0).column() == LastPoints.SERIES;
-    TimeRange times = select.times();
-    boolean descending = bySeries && keys.get(0).descending();
+    var order = new LastOrder(select.orderBy());
     UserCalls calls = new UserCalls(context(zone));
     ColumnExpression where =
         select.where() == null
             ? null
             : new ExpressionCompiler(part -> null, calls).clause("WHERE", select.where());
-    StatementResult.Rows rows = last(patterns, times, where, descending, memory);
-    List<TSDataType> types = rows.columns().stream().map(ResultColumn::type).toList();
+    StatementResult.Rows rows =
+        last(patterns, select.times(), where, order.reversesSeries(), memory);
     RowBlocks ordered =
-        RowOrder.ordered(
+        order.apply(
             profile.measure("Last points", calls.closedWith(rows.blocks())),
             select.rows(),
-            types,
-            bySeries ? List.of() : keys,
-            types.size(),
             memory,
             profile);
     return new StatementResult.Rows(rows.columns(), rows.withTime(), ordered);
