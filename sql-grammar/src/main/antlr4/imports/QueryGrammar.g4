@@ -5,6 +5,7 @@ parser grammar QueryGrammar;
 select
   : SELECT LAST? selectColumn (COMMA selectColumn)* intoClause? FROM path (COMMA path)* (WHERE condition)? selectTail*
   ;
+leadingCondition : condition selectTail* SEMI* EOF ;
 selectColumn : condition (AS (identifier | STRING))? ;
 intoClause   : INTO intoTarget (COMMA intoTarget)* ;
 // The device may begin with a placeholder, which is a name to the lexer: "::" or one with "${1}".

@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.antlr.v4.runtime.CharStream;
 import org.antlr.v4.runtime.CharStreams;
 import org.antlr.v4.runtime.Token;
@@ -37,6 +38,32 @@ public final class SqlParser {
    */
   public static String spelling(String node) {
     return node.startsWith("`") || selects(node) ? node : "`" + node + "`";
+  }
+
+  /** Returns the nodes of a path or pattern as a statement must spell them. Wildcards stay. */
+  public static String spelling(List<String> nodes) {
+    return nodes.stream()
+        .map(node -> node.contains("*") ? node : spelling(node))
+        .collect(Collectors.joining("."));
+  }
+
+  /**
+   * Puts parentheses around the condition with which a text begins, so that it keeps its meaning
+   * after {@code AND}. Other clauses may follow it.
+   */
+  public static String encloseCondition(String text) throws SqlException {
+    CharStream chars = CharStreams.fromString(text);
+    try {
+      Token last =
+          grammar(new BoundedLexer(chars), PredictionMode.LL, null)
+              .leadingCondition()
+              .condition()
+              .getStop();
+      int end = text.offsetByCodePoints(0, last.getStopIndex() + 1);
+      return "(" + text.substring(0, end) + ")" + text.substring(end);
+    } catch (ParseRefusal refusal) {
+      throw refusal.meant();
+    }
   }
 
   /** Splits a script at the semicolons outside quotes. */
@@ -145,15 +172,20 @@ public final class SqlParser {
   private static ParsedStatement parse(
       String sql, TimeContext moment, PredictionMode mode, String meant) {
     BoundedLexer lexer = new BoundedLexer(CharStreams.fromString(sql));
-    SqlGrammar grammar = new SqlGrammar(new UnbufferedTokenStream<>(lexer));
-    grammar.removeErrorListeners();
-    grammar.addErrorListener(new FirstErrorStops());
-    grammar.setErrorHandler(new TerseErrors(meant));
-    grammar.getInterpreter().setPredictionMode(mode);
+    SqlGrammar grammar = grammar(lexer, mode, meant);
     ReadAlong readAlong = new ReadAlong(moment, lexer);
     grammar.addParseListener(readAlong);
     SqlGrammar.SingleStatementContext tree = grammar.singleStatement();
     String note = MisleadingTimes.check(tree.statement());
     return new ParsedStatement(new StatementBuilder(moment, readAlong.rows()).visit(tree), note);
+  }
+
+  private static SqlGrammar grammar(BoundedLexer lexer, PredictionMode mode, String meant) {
+    SqlGrammar grammar = new SqlGrammar(new UnbufferedTokenStream<>(lexer));
+    grammar.removeErrorListeners();
+    grammar.addErrorListener(new FirstErrorStops());
+    grammar.setErrorHandler(new TerseErrors(meant));
+    grammar.getInterpreter().setPredictionMode(mode);
+    return grammar;
   }
 }

@@ -2,6 +2,8 @@ package io.sluice.common.value;
 
 import java.nio.charset.StandardCharsets;
 import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.tsfile.enums.TSDataType;
 
 /**
@@ -10,6 +12,8 @@ import org.apache.tsfile.enums.TSDataType;
  * IllegalArgumentException} if the type cannot represent the value.
  */
 public final class Conversions {
+  private static final Pattern NODE = Pattern.compile("`[^`]*`|[^.`]+");
+
   /** DOUBLE represents every integer up to this one. */
   public static final long DOUBLE_EXACT_MAX = 1L << 53;
 
@@ -139,7 +143,14 @@ public final class Conversions {
 
   /** Returns the statement that changes the type of a series. */
   public static String alterStatement(String path, TSDataType type) {
-    return "ALTER TIMESERIES " + path + " SET DATA TYPE " + type;
+    String spelled =
+        NODE.matcher(path).replaceAll(node -> Matcher.quoteReplacement(spelling(node.group())));
+    return "ALTER TIMESERIES " + spelled + " SET DATA TYPE " + type;
+  }
+
+  /** A path can have a hyphen without backquotes, but a statement would read it as a minus. */
+  private static String spelling(String node) {
+    return node.contains("-") && !node.startsWith("`") ? "`" + node + "`" : node;
   }
 
   private static void require(boolean representable) {

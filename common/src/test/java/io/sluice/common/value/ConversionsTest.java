@@ -3,6 +3,7 @@ package io.sluice.common.value;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import org.apache.tsfile.enums.TSDataType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,5 +55,11 @@ class ConversionsTest {
   void halfASurrogatePairIsRejected() {
     assertThat(Conversions.toBytes("a💧")).hasSize(5);
     assertThatIllegalArgumentException().isThrownBy(() -> Conversions.toBytes("💧".substring(1)));
+  }
+
+  @Test
+  void theStatementOfAnAdviceQuotesHyphens() {
+    assertThat(Conversions.alterStatement("root.a-b.`c.d-e`.$f-1", TSDataType.DOUBLE))
+        .isEqualTo("ALTER TIMESERIES root.`a-b`.`c.d-e`.`$f-1` SET DATA TYPE DOUBLE");
   }
 }

@@ -120,6 +120,13 @@ class PipeClausesTest extends ExecutedStatements {
   }
 
   @Test
+  void theDefinitionOfAPipeKeepsTheMeaningOfItsNames() throws StatusException {
+    run("CREATE PIPE p WITH SOURCE ('path'='root.a.`line-1`.**')" + SINK);
+
+    assertThat(ask("SHOW CREATE PIPE p")).contains("SELECT a.`line-1`.** FROM root)");
+  }
+
+  @Test
   void modifyKeepsOmittedAttributesAndReplaceResetsThem() throws StatusException {
     run(
         "CREATE PIPE p WITH SOURCE ('path'='root.a.**', 'start-time'='-5')" + SINK,

@@ -36,16 +36,11 @@ record SampleReader(Session session) {
   }
 
   private long previousPoint(Batch.Hole hole) throws StatusException {
-    String device =
-        PathPattern.split(hole.variable().device()).stream()
-            .skip(1)
-            .map(SqlParser::spelling)
-            .collect(Collectors.joining("."));
     String sql =
         "SELECT "
             + SqlParser.spelling(hole.variable().quality())
-            + " FROM root."
-            + device
+            + " FROM "
+            + SqlParser.spelling(PathPattern.split(hole.variable().device()))
             + " WHERE time < "
             + timestamp(hole.until())
             + " ORDER BY time DESC LIMIT 1";

@@ -7,6 +7,7 @@ import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
+import io.sluice.sql.SqlParser;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -37,7 +38,7 @@ final class PipeDefinition {
   private static String select(PipeSelection selection, TimePrecision precision) {
     List<String> columns = new ArrayList<>();
     for (PathPattern pattern : selection.patterns()) {
-      columns.add(String.join(".", pattern.nodes().subList(1, pattern.nodes().size())));
+      columns.add(SqlParser.spelling(pattern.nodes().subList(1, pattern.nodes().size())));
     }
     List<String> conditions = new ArrayList<>();
     if (selection.times().first() > Long.MIN_VALUE) {

@@ -15,6 +15,7 @@ import io.sluice.datanode.result.ResultColumn;
 import io.sluice.datanode.session.Cursor;
 import io.sluice.datanode.statement.schema.LegalPath;
 import io.sluice.sql.SqlParser;
+import io.sluice.sql.refusal.SqlException;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.tsfile.block.column.Column;
@@ -39,18 +40,30 @@ final class Grafana {
             timeMs(body, version.field("start_time")), timeMs(body, version.field("end_time")));
     TimePrecision precision = request.session().precision();
     TimeRange times = TimeScale.fromMs(precision).toFine(timesMs);
+    String control =
+        convertWindows(
+            JsonFields.optionalText(body.path("control"), "control"), timesMs, precision);
     String sql =
-        "select %s from %s where time >= %s and time <= %s%s %s"
+        "select %s from %s where time <= %s and %s"
             .formatted(
                 String.join(",", JsonFields.texts(body.path("expression"), "expression")),
                 String.join(",", JsonFields.texts(body.path(pathsField), pathsField)),
-                times.first(),
                 times.last(),
-                condition.isBlank() ? "" : " and " + condition,
-                convertWindows(
-                    JsonFields.optionalText(body.path("control"), "control"), timesMs, precision));
+                clauses("time >= " + times.first(), condition, control));
     Cursor cursor = Statements.read(request.session(), sql);
     return QueryResult.read(request, cursor, 0, precision::toMs).toResponse(version, true);
+  }
+
+  /** Either part can contain the end of the condition, and the clauses that follow it. */
+  private static String clauses(String start, String condition, String control)
+      throws StatusException {
+    try {
+      return start
+          + " and "
+          + SqlParser.encloseCondition((condition.isBlank() ? start : condition) + " " + control);
+    } catch (SqlException e) {
+      throw new StatusException(e.code(), "In the condition or the control: " + e.getMessage(), e);
+    }
   }
 
   /** The data source writes the panel's range into the GROUP BY clauses that it generates. */
@@ -82,11 +95,8 @@ final class Grafana {
     if (nodes.isEmpty()) {
       return Response.json(HttpResponseStatus.OK, nodes);
     }
-    List<String> quoted = new ArrayList<>();
-    for (String node : LegalPath.pattern(String.join(".", nodes)).nodes()) {
-      quoted.add(quoted.isEmpty() || node.contains("*") ? node : SqlParser.spelling(node));
-    }
-    return firstColumn(request, "show child paths " + String.join(".", quoted));
+    List<String> path = LegalPath.pattern(String.join(".", nodes)).nodes();
+    return firstColumn(request, "show child paths " + SqlParser.spelling(path));
   }
 
   private static Response firstColumn(Request request, String sql) throws StatusException {

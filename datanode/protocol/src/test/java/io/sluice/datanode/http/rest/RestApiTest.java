@@ -169,6 +169,39 @@ class RestApiTest extends HttpFixture {
     assertThat(post("/grafana/v1/node", "[\"root\",\"db limit 1\"]").body()).contains("509");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "v = 2 or v = 1 or v = 4; ''; [2]",
+        "v = 2; or v = 4; [2]",
+        "''; or v = 4; [2,3]",
+        "''; and v = 3; [3]",
+        "v > 0 or v < 9 limit 1; ''; [2]",
+        "v < 2 | v > 2; order by time desc; [3]"
+      })
+  void noPartOfAPanelEscapesItsTimeRange(String condition, String control, String times)
+      throws Exception {
+    post("/write?db=db&precision=ms", "d v=1 1\nd v=2 2\nd v=3 3\nd v=4 4");
+
+    assertThat(panel(condition, control)).contains("\"timestamps\":" + times);
+  }
+
+  @Test
+  void theConditionOfAPanelCannotCloseAParenthesis() throws Exception {
+    assertThat(panel("v = 2) or (v = 4", "")).contains("\"code\":700");
+  }
+
+  private String panel(String condition, String control) throws Exception {
+    return post(
+            "/grafana/v1/query/expression",
+            """
+            {"expression":["v"],"prefixPath":["root.db.d"],"startTime":2,"endTime":3,
+             "condition":"%s","control":"%s"}"""
+                .formatted(condition, control))
+        .body();
+  }
+
   @Test
   void aBlobIsAcceptedAsAQueryReturnsItAndAsSqlWritesIt() throws Exception {
     assertThat(insert("BLOB", "[1,2,3,4]", "[\"0xcafe\",\"X'CAFE'\",\"0x\",\"0xy\"]"))
