@@ -1,9 +1,9 @@
 package io.sluice.common.value;
 
+import io.sluice.common.path.PathPattern;
 import java.nio.charset.StandardCharsets;
 import java.util.OptionalLong;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apache.tsfile.enums.TSDataType;
 
 /**
@@ -12,8 +12,6 @@ import org.apache.tsfile.enums.TSDataType;
  * IllegalArgumentException} if the type cannot represent the value.
  */
 public final class Conversions {
-  private static final Pattern NODE = Pattern.compile("`[^`]*`|[^.`]+");
-
   /** DOUBLE represents every integer up to this one. */
   public static final long DOUBLE_EXACT_MAX = 1L << 53;
 
@@ -144,7 +142,9 @@ public final class Conversions {
   /** Returns the statement that changes the type of a series. */
   public static String alterStatement(String path, TSDataType type) {
     String spelled =
-        NODE.matcher(path).replaceAll(node -> Matcher.quoteReplacement(spelling(node.group())));
+        PathPattern.split(path).stream()
+            .map(Conversions::spelling)
+            .collect(Collectors.joining("."));
     return "ALTER TIMESERIES " + spelled + " SET DATA TYPE " + type;
   }
 
