@@ -14,6 +14,7 @@
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-maintenance</artifactId></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-common</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-datanode-protocol</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.sluice</groupId><artifactId>sluice-datanode-query</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <!-- Only for the order of the build: the tests run the distribution and install the packages. -->
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-docker</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope></dependency>
     <!-- Processes on loopback for the tests: see io.sluice.tools.local. -->

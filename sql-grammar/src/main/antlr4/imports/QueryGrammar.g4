@@ -3,15 +3,17 @@ parser grammar QueryGrammar;
 // ---- queries. Wider than what is executed, so that what is not can be refused by name.
 
 select
-  : SELECT LAST? selectColumn (COMMA selectColumn)* intoClause? FROM path (COMMA path)* (WHERE condition)? selectTail*
+  : SELECT LAST? selectColumn (COMMA selectColumn)* intoClause? FROM path (COMMA path)* (hold? WHERE condition)? selectTail*
   ;
 leadingCondition : condition selectTail* SEMI* EOF ;
 selectColumn : condition (AS (identifier | STRING))? ;
+hold         : HOLD (FOR DURATION)? ;
 intoClause   : INTO intoTarget (COMMA intoTarget)* ;
 // The device may begin with a placeholder, which is a name to the lexer: "::" or one with "${1}".
 intoTarget   : ALIGNED? suffixPath LPAREN identifier (COMMA identifier)* RPAREN ;
 selectTail
   : GROUP BY grouping (COMMA grouping)*                                                   # groupBy
+  | hold                                                                                  # laterHold
   | HAVING condition                                                                      # having
   | ORDER BY sortKey (COMMA sortKey)*                                                     # orderBy
   | FILL LPAREN condition (COMMA DURATION)? RPAREN                                        # fill
@@ -24,10 +26,11 @@ refused : ;
 
 grouping
   : TIME? LPAREN (timeWindow COMMA)? DURATION (COMMA DURATION)? RPAREN                    # byTime
-  | TIME? LPAREN (timeWindow COMMA)? identifier COMMA STRING RPAREN                       # byCalendar
+  | TIME? LPAREN (timeWindow COMMA)? identifier shifts? COMMA STRING RPAREN               # byCalendar
   | identifier EQ INT (COMMA INT)*                                                        # byLevel
   | identifier LPAREN condition (COMMA condition)* RPAREN                                 # byValues
   ;
+shifts : LPAREN STRING (COMMA STRING)* RPAREN ;
 timeWindow
   : LBRACKET condition COMMA condition RPAREN
   | LPAREN condition COMMA condition RBRACKET

@@ -9,6 +9,7 @@ import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.sync.SinkAttribute;
 import io.sluice.datanode.query.aggregate.AggregateFunctions;
+import io.sluice.datanode.query.plan.DefaultFunction;
 import io.sluice.datanode.query.scalar.ScalarFunctions;
 import io.sluice.it.Build;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -33,7 +35,13 @@ class ReferenceTest {
   void everyFunctionIsDescribed() throws IOException {
     String page = Files.readString(REFERENCE.resolve("functions.md"));
 
-    assertThat(Stream.concat(ScalarFunctions.all().stream(), AggregateFunctions.all().stream()))
+    assertThat(
+            Stream.of(
+                    ScalarFunctions.all().stream(),
+                    AggregateFunctions.all().stream(),
+                    Stream.of(DefaultFunction.values())
+                        .map(one -> one.name().toLowerCase(Locale.ROOT)))
+                .flatMap(names -> names))
         .isNotEmpty()
         .allSatisfy(function -> assertThat(page).contains("`" + function + "("));
   }

@@ -58,7 +58,8 @@ public enum Feature {
   FREE_DELIVERED(6, "the sink attribute free_delivered"),
   STEP_STATISTICS(6, "statistics of booleans, integrals and counters"),
   RANGED_COMPARISONS(6, "a time range in VERIFY SENDERS and REPAIR SENDERS"),
-  COMPACT_FILES(6, "compact data files");
+  COMPACT_FILES(6, "compact data files"),
+  HELD_VALUES(6, "HOLD, and the windows and functions that came with it");
 
   private final int level;
   private final String description;

@@ -2,9 +2,9 @@ package io.sluice.opcua;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.sluice.common.value.Quality;
 import io.sluice.datanode.collector.core.Reading;
 import io.sluice.datanode.collector.core.Ticks;
-import io.sluice.datanode.ingest.Quality;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.buffer.Unpooled;
+import io.sluice.common.value.Quality;
 import io.sluice.datanode.collector.core.Reading;
 import io.sluice.datanode.collector.core.Ticks;
-import io.sluice.datanode.ingest.Quality;
 import java.time.Instant;
 import java.util.stream.Stream;
 import org.apache.tsfile.enums.TSDataType;

@@ -45,7 +45,8 @@ public final class OpcUaBrowse {
           "password_file",
           "nodes",
           "path",
-          "sampling");
+          "sampling",
+          "repeat");
   private static final Pattern PRINTABLE_PATH = Pattern.compile("Objects(/[^/\\p{C}\\v]+)+");
   private static final int EXCLUSIONS_MAX = 1_000;
   private static final int LINE_CHARS_MAX = 2_000;
@@ -93,6 +94,9 @@ public final class OpcUaBrowse {
     options.putIfAbsent("nodes", NodePatterns.ROOT + "/**");
     options.putIfAbsent("path", "root.plant." + LinePaths.node(name));
     options.putIfAbsent("sampling", "1s");
+    if (!options.getOrDefault("clock", "").equalsIgnoreCase("server")) {
+      options.putIfAbsent("repeat", "1h");
+    }
     // The node has another working directory.
     options.computeIfPresent(
         "password_file",

@@ -26,6 +26,10 @@ class RollupsIT {
       "SELECT max_value(%1$s), sum(%1$s), counter_increase(%1$s), time_integral(%1$s, 'method'='step')"
           + " FROM root.plant.oven GROUP BY ([0, 400000000), 3h)";
 
+  private static final String HELD_CHART =
+      "SELECT min_value(%1$s), counter_increase(%1$s), time_integral(%1$s), coverage(%1$s)"
+          + " FROM root.plant.oven HOLD GROUP BY ([0, 400000000), 3h)";
+
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 
   @Test
@@ -64,6 +68,7 @@ class RollupsIT {
               .collect(
                   Collectors.joining(",", "INSERT INTO root.plant.oven(time, s) VALUES ", "")));
     }
+    sql.run("INSERT INTO root.plant(time, @online) VALUES (70000001, false), (90000001, true)");
     sql.run("FLUSH");
   }
 
@@ -71,6 +76,9 @@ class RollupsIT {
     assertThat(sql.table(CHART.formatted("s")).rows())
         .hasSize(38)
         .isEqualTo(sql.table(CHART.formatted("abs(s)")).rows());
+    assertThat(sql.table(HELD_CHART.formatted("s")).rows())
+        .hasSize(38)
+        .isEqualTo(sql.table(HELD_CHART.formatted("abs(s)")).rows());
   }
 
   private static List<Path> rollups(LocalNode node) throws IOException {

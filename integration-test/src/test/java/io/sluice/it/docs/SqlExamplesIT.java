@@ -25,9 +25,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Executes the {@code sql} blocks of the reference pages in order, on a new node for each page. If
- * a {@code text} block follows directly, it must be what the command-line client prints. Otherwise
- * the statements must succeed. Run with {@code -Dsluice.docs.write=true} to record the output.
+ * Executes the {@code sql} blocks of some pages in order, on a new node for each page. If a {@code
+ * text} block follows directly, it must be what the command-line client prints. Otherwise the
+ * statements must succeed. Run with {@code -Dsluice.docs.write=true} to record the output.
  */
 @Tag("queries")
 class SqlExamplesIT {
@@ -44,14 +44,14 @@ class SqlExamplesIT {
   private record Execution(boolean succeeded, String output) {}
 
   @ParameterizedTest
-  @ValueSource(strings = {"sql", "functions"})
+  @ValueSource(strings = {"reference/sql", "reference/functions", "ingest/held-values"})
   void examplesPrintWhatThePageShows(String name) throws Exception {
-    Path path = Build.root().resolve("docs/reference/" + name + ".md");
+    Path path = Build.root().resolve("docs/" + name + ".md");
     String page = Files.readString(path);
     assertThat(page).containsPattern(EXAMPLE);
 
     String executed;
-    try (LocalCluster cluster = CLUSTERS.named(name)) {
+    try (LocalCluster cluster = CLUSTERS.named(name.replace('/', '-'))) {
       cluster.addStandalone().start();
       executed = withActualOutput(page, cluster.clientPort(0));
     }

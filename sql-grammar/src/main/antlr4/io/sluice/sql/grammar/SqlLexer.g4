@@ -75,6 +75,7 @@ FUNCTIONS     : 'FUNCTIONS' ;
 GRANT         : 'GRANT' ;
 GROUP         : 'GROUP' ;
 HAVING        : 'HAVING' ;
+HOLD          : 'HOLD' ;
 IF            : 'IF' ;
 IN            : 'IN' ;
 INF           : 'INF' ;

@@ -11,6 +11,8 @@ import io.sluice.sql.statement.GroupBy;
 import io.sluice.sql.statement.Select;
 import io.sluice.sql.time.DurationText;
 import io.sluice.sql.time.TimeContext;
+import java.util.Locale;
+import java.util.Set;
 import org.antlr.v4.runtime.Token;
 
 /** CREATE CONTINUOUS QUERY from its tree; refusals have IoTDB's codes and words. */
@@ -94,7 +96,12 @@ final class ContinuousQueryBuilder {
     }
   }
 
+  /** A condition on the hour or the weekday does not limit the range of a run. */
   private static boolean timed(Expression condition) {
+    if (condition instanceof Expression.Call call
+        && Set.of("hour_of_day", "day_of_week").contains(call.name().toLowerCase(Locale.ROOT))) {
+      return false;
+    }
     return condition instanceof Expression.Time
         || condition.parts().stream().anyMatch(ContinuousQueryBuilder::timed);
   }

@@ -1,6 +1,5 @@
 package io.sluice.sql.builder;
 
-import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.sql.expression.Comparison;
@@ -14,8 +13,6 @@ import io.sluice.sql.statement.CalendarWindows;
 import io.sluice.sql.statement.GroupBy;
 import io.sluice.sql.time.DurationText;
 import io.sluice.sql.time.TimeContext;
-import java.time.DateTimeException;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -30,6 +27,7 @@ final class GroupByBuilder {
   private final Moments moments;
   private final TimeRange whereTimes;
   private final boolean rangeLater;
+  private final boolean held;
   private GroupBy.Rows rows;
   private final List<Integer> levels = new ArrayList<>();
   private final List<String> tags = new ArrayList<>();
@@ -37,8 +35,10 @@ final class GroupByBuilder {
   /**
    * @param whereTimes the range of windows that give none themselves
    * @param rangeLater whether windows may get their range later
+   * @param held whether the query has the clause HOLD
    */
-  GroupByBuilder(TimeContext moment, TimeRange whereTimes, boolean rangeLater) {
+  GroupByBuilder(TimeContext moment, TimeRange whereTimes, boolean rangeLater, boolean held) {
+    this.held = held;
     this.expressions = new ExpressionBuilder(moment);
     this.precision = moment.base().precision();
     this.moments = new Moments(moment);
@@ -90,34 +90,9 @@ final class GroupByBuilder {
   }
 
   private GroupBy.Windows windows(SqlGrammar.ByCalendarContext context) {
-    CalendarWindows calendar =
-        new CalendarWindows(
-            unit(context.identifier().getText()),
-            new TimeBase(zone(Words.unquoted(context.STRING().getText())), precision));
+    CalendarWindows calendar = CalendarBuilder.of(context, precision);
     CalendarDuration length = calendar.nominalLength();
     return windows(context.timeWindow(), length, length, calendar);
-  }
-
-  private static CalendarWindows.Unit unit(String name) {
-    for (CalendarWindows.Unit unit : CalendarWindows.Unit.values()) {
-      if (unit.name().equalsIgnoreCase(name)) {
-        return unit;
-      }
-    }
-    throw ParseRefusal.semantic(
-        "GROUP BY with a time zone requires DAY, WEEK or MONTH instead of "
-            + ParseRefusal.shown(name));
-  }
-
-  private static ZoneId zone(String name) {
-    try {
-      return ZoneId.of(name);
-    } catch (DateTimeException unknown) {
-      throw ParseRefusal.semantic(
-          "Unknown time zone "
-              + ParseRefusal.shown(name)
-              + ". Use a name such as 'Europe/Berlin' or an offset such as '+08:00'.");
-    }
   }
 
   private GroupBy.Windows windows(
@@ -205,8 +180,10 @@ final class GroupByBuilder {
     return new GroupBy.Variation(options.value, delta, options.ignoreNull);
   }
 
-  private static GroupBy.Condition condition(Options options) {
-    if (options.number == null) {
+  private GroupBy.Condition condition(Options options) {
+    if (options.number == null && held) {
+      return new GroupBy.Condition(options.value, Comparison.GREATER_OR_EQUAL, 1, false);
+    } else if (options.number == null) {
       throw ParseRefusal.semantic("GROUP BY CONDITION needs a number of rows, such as KEEP>=2");
     }
     return new GroupBy.Condition(

@@ -8,6 +8,7 @@ import io.sluice.sql.grammar.SqlGrammar.SelectContext;
 import io.sluice.sql.refusal.ParseRefusal;
 import io.sluice.sql.statement.Fill;
 import io.sluice.sql.statement.GroupBy;
+import io.sluice.sql.statement.Hold;
 import io.sluice.sql.statement.Select;
 import io.sluice.sql.statement.Slice;
 import io.sluice.sql.statement.SortKey;
@@ -17,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** A SELECT from its tree; refuses by name what its text alone shows to be impossible. */
 final class SelectBuilder {
@@ -26,6 +28,7 @@ final class SelectBuilder {
   private final ExpressionBuilder expressions;
   private final TimePrecision precision;
   private final Set<String> clauses = new HashSet<>();
+  private Hold hold;
   private GroupBy groupBy = GroupBy.NOTHING;
   private Expression having;
   private Fill fill;
@@ -54,6 +57,12 @@ final class SelectBuilder {
     boolean last = select.LAST() != null;
     List<Select.Column> columns = select.selectColumn().stream().map(this::column).toList();
     Where where = Where.of(select.condition() == null ? null : expressions.of(select.condition()));
+    Stream.concat(
+            Stream.ofNullable(select.hold()),
+            select.selectTail().stream()
+                .filter(SqlGrammar.LaterHoldContext.class::isInstance)
+                .map(clause -> ((SqlGrammar.LaterHoldContext) clause).hold()))
+        .forEach(this::hold);
     select.selectTail().forEach(clause -> tail(clause, where));
     if (last) {
       checkLast(select, columns, where);
@@ -67,6 +76,7 @@ final class SelectBuilder {
         byDevice,
         columns,
         Words.patterns(select.path()),
+        hold,
         where.times(),
         where.rows(),
         groupBy,
@@ -77,7 +87,25 @@ final class SelectBuilder {
         new Slice(seriesLimit, seriesOffset));
   }
 
+  private void hold(SqlGrammar.HoldContext clause) {
+    once("HOLD");
+    long ticksMax =
+        clause.DURATION() == null
+            ? Hold.UNLIMITED
+            : DurationText.fixedTicks(clause.DURATION().getText(), precision).orElse(0);
+    if (ticksMax <= 0) {
+      throw ParseRefusal.semantic(
+          "HOLD FOR requires a positive duration of fixed length, such as 10m");
+    }
+    // Each run of a continuous query reads only times that have passed, whatever the clock says.
+    hold = new Hold(ticksMax, continuous ? Long.MAX_VALUE : moment.now());
+  }
+
   private void checkLast(SelectContext select, List<Select.Column> columns, Where where) {
+    if (hold != null) {
+      throw ParseRefusal.semantic(
+          "SELECT LAST returns stored points. For the values at one time, omit LAST and write HOLD WHERE time = now() - 1m.");
+    }
     if (!columns.stream().allMatch(column -> column.value() instanceof Expression.Path)) {
       throw ParseRefusal.notSupported(select, "SELECT LAST takes paths, no functions");
     }
@@ -134,7 +162,7 @@ final class SelectBuilder {
   private void tail(SqlGrammar.SelectTailContext tail, Where where) {
     if (tail instanceof SqlGrammar.GroupByContext given) {
       once("GROUP BY");
-      groupBy = new GroupByBuilder(moment, where.times(), continuous).of(given);
+      groupBy = new GroupByBuilder(moment, where.times(), continuous, hold != null).of(given);
     } else if (tail instanceof SqlGrammar.HavingContext given) {
       once("HAVING");
       having = expressions.of(given.condition());

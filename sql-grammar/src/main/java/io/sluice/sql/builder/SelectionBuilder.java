@@ -36,6 +36,9 @@ final class SelectionBuilder {
     if (select.intoClause() != null) {
       throw unsupported("INTO");
     }
+    if (select.hold() != null) {
+      throw unsupported("HOLD");
+    }
     if (!select.selectTail().isEmpty()) {
       throw unsupported(ParseRefusal.textOf(select.selectTail(0)));
     }

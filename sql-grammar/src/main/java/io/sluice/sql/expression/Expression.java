@@ -82,6 +82,22 @@ public sealed interface Expression {
     }
   }
 
+  /**
+   * A call of a built-in function that a user-defined one of the same name would replace. The
+   * parser makes none, because it does not know which functions exist.
+   */
+  record DefaultCall(Call call) implements Expression {
+    @Override
+    public List<Expression> parts() {
+      return call.arguments();
+    }
+
+    @Override
+    public Expression with(List<Expression> parts) {
+      return new DefaultCall(new Call(call.name(), parts, call.attributes()));
+    }
+  }
+
   /** {@code keep >= 3}: an argument of COUNT_IF that says which numbers of rows count. */
   record Keep(Comparison operator, long rows) implements Expression {}
 

@@ -36,6 +36,8 @@ public final class ExpressionText {
       return call(call);
     } else if (expression instanceof Expression.UserAggregate aggregate) {
       return plain(aggregate.call());
+    } else if (expression instanceof Expression.DefaultCall builtIn) {
+      return plain(builtIn.call());
     } else if (expression instanceof Expression.Keep keep) {
       return "keep " + keep.operator().sign() + " " + keep.rows();
     } else if (expression instanceof Expression.Negative negative) {

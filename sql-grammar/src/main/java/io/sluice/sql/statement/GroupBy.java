@@ -16,6 +16,29 @@ import java.util.List;
 public record GroupBy(Rows rows, List<Integer> levels, List<String> tags) {
   public static final GroupBy NOTHING = new GroupBy(null, List.of(), List.of());
 
+  /** Returns the expression by which rows are grouped, or null. */
+  public Expression value() {
+    if (rows instanceof Variation variation) {
+      return variation.value();
+    } else if (rows instanceof Condition condition) {
+      return condition.value();
+    }
+    return rows instanceof Count count ? count.value() : null;
+  }
+
+  /** Returns this grouping with another {@link #value}. */
+  public GroupBy with(Expression value) {
+    Rows other = rows;
+    if (rows instanceof Variation given) {
+      other = new Variation(value, given.delta(), given.ignoreNull());
+    } else if (rows instanceof Condition given) {
+      other = new Condition(value, given.keep(), given.rows(), given.ignoreNull());
+    } else if (rows instanceof Count given) {
+      other = new Count(value, given.rows(), given.ignoreNull());
+    }
+    return new GroupBy(other, levels, tags);
+  }
+
   /** How neighbouring rows are put together. */
   public sealed interface Rows {}
 

@@ -3,6 +3,8 @@ package io.sluice.sql.statement;
 import io.sluice.common.time.TimeRange;
 import io.sluice.sql.expression.Expression;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * SELECT columns FROM prefixes and what may follow.
@@ -10,6 +12,7 @@ import java.util.List;
  * @param last SELECT LAST: one row per series with its latest point
  * @param byDevice ALIGN BY DEVICE: rows device after device, the device in a column
  * @param prefixes what the paths of columns and conditions come after
+ * @param hold null if the series are joined at equal timestamps
  * @param times the part of WHERE that is one range of time
  * @param where what rows must hold besides; null for nothing
  * @param having what rows of aggregates must hold; null for nothing
@@ -22,6 +25,7 @@ public record Select(
     boolean byDevice,
     List<Column> columns,
     List<List<String>> prefixes,
+    Hold hold,
     TimeRange times,
     Expression where,
     GroupBy groupBy,
@@ -40,8 +44,18 @@ public record Select(
   /** Returns this query with other columns. */
   public Select with(List<Column> others) {
     return new Select(
-        last, byDevice, others, prefixes, times, where, groupBy, having, fill, orderBy, rows,
+        last, byDevice, others, prefixes, hold, times, where, groupBy, having, fill, orderBy, rows,
         series);
+  }
+
+  /** Returns the expressions of all clauses. */
+  public Stream<Expression> expressions() {
+    return Stream.of(
+            columns.stream().map(Column::value),
+            Stream.of(where, groupBy.value(), having),
+            orderBy.stream().map(SortKey::value))
+        .flatMap(clause -> clause)
+        .filter(Objects::nonNull);
   }
 
   /** The same of these times alone, which windows of time divide. */
@@ -57,6 +71,7 @@ public record Select(
         byDevice,
         columns,
         prefixes,
+        hold,
         range,
         where,
         new GroupBy(rows, groupBy.levels(), groupBy.tags()),

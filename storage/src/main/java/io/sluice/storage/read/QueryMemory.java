@@ -243,6 +243,12 @@ public final class QueryMemory {
       }
     }
 
+    /** Gives a part back. */
+    public void release(long bytes) {
+      giveBack(bytes);
+      heldBytes -= bytes;
+    }
+
     /** Gives everything back; more can be added again. */
     public void clear() {
       giveBack(heldBytes);

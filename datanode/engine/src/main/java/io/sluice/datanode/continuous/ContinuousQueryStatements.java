@@ -28,13 +28,17 @@ import io.sluice.datanode.statement.ContinuousQueries;
 import io.sluice.datanode.statement.StatementContext;
 import io.sluice.datanode.statement.UserView;
 import io.sluice.datanode.statement.UserViews;
+import io.sluice.sql.statement.CalendarWindows;
 import io.sluice.sql.statement.ContinuousQueryStatement;
+import io.sluice.sql.statement.GroupBy;
+import io.sluice.sql.statement.Select;
 import io.sluice.storage.region.DeletionEffect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -150,12 +154,27 @@ public final class ContinuousQueryStatements implements ContinuousQueries {
   }
 
   private void requireFunctions(ContinuousQueryStatement.Create create) throws StatusException {
-    Map<String, String> udfs =
-        Objects.requireNonNullElse(regions.catalog().getFunctions(), Map.of());
-    Optional<String> unknown = FunctionNames.firstUnknown(create.query().query(), udfs.keySet());
+    Optional<String> unknown = FunctionNames.firstUnknown(create.query().query(), udfs());
     if (unknown.isPresent()) {
       throw new StatusException(
           StatusCode.SEMANTIC_ERROR, "The sender has no function " + unknown.get() + ".");
+    }
+  }
+
+  private Set<String> udfs() {
+    return Objects.requireNonNullElse(regions.catalog().getFunctions(), Map.<String, String>of())
+        .keySet();
+  }
+
+  /** Every DataNode must be able to parse and run a query. */
+  private void requireFeatures(Select query) throws StatusException {
+    boolean byHours =
+        query.groupBy().rows() instanceof GroupBy.Windows windows
+            && windows.calendar() != null
+            && Set.of(CalendarWindows.Unit.HOUR, CalendarWindows.Unit.SHIFT)
+                .contains(windows.calendar().unit());
+    if (query.hold() != null || byHours || FunctionNames.callsDefault(query, udfs())) {
+      regions.features().require(Feature.HELD_VALUES);
     }
   }
 
@@ -177,6 +196,7 @@ public final class ContinuousQueryStatements implements ContinuousQueries {
           "CQ: Every interval [%d] should not be lower than the `continuous_query_minimum_every_interval` [%d] configured."
               .formatted(create.everyMs(), everyMsMin));
     }
+    requireFeatures(create.query().query());
     return query.check();
   }
 

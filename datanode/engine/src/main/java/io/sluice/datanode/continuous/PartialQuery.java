@@ -7,7 +7,6 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.Paths;
 import io.sluice.datanode.query.aggregate.CountTime;
 import io.sluice.datanode.query.into.Placeholders;
-import io.sluice.datanode.query.plan.RowsWanted;
 import io.sluice.datanode.query.plan.SelectedSeries;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.statement.Select;
@@ -84,12 +83,17 @@ final class PartialQuery {
 
   /** Repeats each column of one path for each prefix, as the query does when it runs. */
   private static Select withFullPaths(Select query) {
-    if (query.byDevice() || query.prefixes().size() == 1 || !query.groupBy().levels().isEmpty()) {
+    // With HOLD, a condition belongs to the prefix of its column.
+    boolean needsPrefixes = query.hold() != null && query.where() != null;
+    if (needsPrefixes
+        || query.byDevice()
+        || query.prefixes().size() == 1
+        || !query.groupBy().levels().isEmpty()) {
       return query;
     }
     List<Select.Column> columns = new ArrayList<>();
     for (Select.Column column : query.columns()) {
-      List<Expression.Path> paths = pathsOf(column.value()).toList();
+      List<Expression.Path> paths = Paths.in(column.value()).toList();
       if (column.alias() != null
           || paths.size() != 1
           || PathPattern.of(paths.get(0).nodes()).hasWildcard()) {
@@ -101,15 +105,6 @@ final class PartialQuery {
       }
     }
     return query.with(columns);
-  }
-
-  private static Stream<Expression.Path> pathsOf(Expression expression) {
-    if (expression instanceof Expression.Path path) {
-      return path.nodes().equals(List.of(RowsWanted.END_TIME)) ? Stream.empty() : Stream.of(path);
-    }
-    return expression == null
-        ? Stream.empty()
-        : expression.parts().stream().flatMap(PartialQuery::pathsOf);
   }
 
   private static Expression withPath(Expression expression, PathPattern path) {
@@ -143,7 +138,7 @@ final class PartialQuery {
   private boolean isBySeries() {
     return query.where() == null
         && query.having() == null
-        && query.columns().stream().allMatch(column -> pathsOf(column.value()).count() == 1)
+        && query.columns().stream().allMatch(column -> Paths.in(column.value()).count() == 1)
         && (hasOneResultPerColumn() || (namesVary() && statement.targets().size() == 1));
   }
 
@@ -161,7 +156,7 @@ final class PartialQuery {
   }
 
   private boolean isLiteral(Select.Column column) {
-    return pathsOf(column.value())
+    return Paths.in(column.value())
         .allMatch(
             path ->
                 query.byDevice()
@@ -211,8 +206,8 @@ final class PartialQuery {
             .map(List::of)
             .collect(Collectors.toSet());
     return Stream.concat(
-        pathsOf(query.where()),
-        pathsOf(query.having()).filter(path -> !aliases.contains(path.nodes())));
+        Paths.in(query.where()),
+        Paths.in(query.having()).filter(path -> !aliases.contains(path.nodes())));
   }
 
   SelectedSeries only(List<SelectedSeries.Found> part) {
@@ -228,7 +223,7 @@ final class PartialQuery {
     Predicate<List<PathPattern>> exists =
         patterns -> patterns.stream().anyMatch(pattern -> !part.matching(pattern).isEmpty());
     Predicate<Select.Column> kept =
-        column -> pathsOf(column.value()).map(this::patterns).allMatch(exists);
+        column -> Paths.in(column.value()).map(this::patterns).allMatch(exists);
     if (query.columns().stream().noneMatch(kept)) {
       return Optional.empty();
     }

@@ -24,7 +24,6 @@ final class QueryWindows {
   /** The days, weeks or months of a time zone. */
   private record OfCalendar(CalendarWindows calendar) implements WindowGrid {
     private static final Duration MONTH_MAX = Duration.ofDays(31);
-    private static final Duration DAY_MIN = Duration.ofHours(22);
 
     @Override
     public long startAtOrBefore(long time) {
@@ -49,7 +48,7 @@ final class QueryWindows {
 
     @Override
     public long shortestTicks() {
-      return calendar.base().precision().ticks(DAY_MIN);
+      return calendar.shortestTicks();
     }
   }
 

@@ -56,7 +56,10 @@ final class SourceLosses implements SourceFacts {
     this.regions = context.regions();
     this.series = sources.series();
     this.known = known;
-    this.histories = new RegionHistories(regions, patterns, before.positions());
+    // The series that record gaps are in the same regions, but do not match the patterns.
+    List<PathPattern> deleted =
+        series.gaps() == null ? patterns : List.of(PathPattern.parse("root.**"));
+    this.histories = new RegionHistories(regions, deleted, before.positions());
     this.rows = new SourceRows(series, context.isUpgraded(before));
     if (context.isUpgraded(before)) {
       histories.include(patterns);
@@ -76,7 +79,7 @@ final class SourceLosses implements SourceFacts {
                     .deletions()
                     .forEach(
                         (key, deletions) -> {
-                          if (series.at(key.path()) == null
+                          if (series.source(key) == null
                               && !sources.isExcluded().test(key.path())) {
                             addDeparture(region, key, deletions);
                           }
@@ -101,7 +104,7 @@ final class SourceLosses implements SourceFacts {
   /** Applies the TTL as of this moment. */
   @Override
   public List<Loss> losses(SeriesKey key) {
-    SelectedSeries.Found found = series.at(key.path());
+    SelectedSeries.Found found = series.source(key);
     UUID region = found.region().id();
     List<Loss> losses = new ArrayList<>(restores);
     losses.add(
@@ -209,7 +212,7 @@ final class SourceLosses implements SourceFacts {
 
   private List<RemovalHistory.Entry> deletionsOf(SeriesKey key) {
     return histories
-        .of(series.at(key.path()).region().id())
+        .of(series.source(key).region().id())
         .map(history -> history.deletions().get(key))
         .orElse(List.of());
   }
@@ -227,6 +230,7 @@ final class SourceLosses implements SourceFacts {
   void refresh(List<SelectedSeries.Found> read) throws StatusException {
     rows.forget();
     histories.refresh(
-        read.stream().map(one -> one.region().id()).collect(Collectors.toSet())::contains);
+        series.withGaps(read).stream().map(one -> one.region().id()).collect(Collectors.toSet())
+            ::contains);
   }
 }

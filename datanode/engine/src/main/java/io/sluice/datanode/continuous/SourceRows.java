@@ -36,7 +36,7 @@ final class SourceRows implements SourceFacts.Rows {
     var rounds =
         new SourceChanges(
             series.regions(),
-            List.of(series.at(key.path())),
+            List.of(series.source(key)),
             grid.shortestTicks(),
             Map.of(),
             grid.rowsOf(windows),
@@ -69,8 +69,7 @@ final class SourceRows implements SourceFacts.Rows {
               0,
               1);
       firstRows.put(
-          key,
-          series.at(key.path()).region().ask(new ChangedTimesRequest(onePoint)).series().get(0));
+          key, series.source(key).region().ask(new ChangedTimesRequest(onePoint)).series().get(0));
     }
     return firstRows.getOrDefault(key, ASSUMED);
   }

@@ -211,7 +211,9 @@ final class WindowRun {
         new SourceChanges(
             sources.series().regions(),
             upgraded
-                ? concerned.stream().flatMap(unit -> unit.series().stream()).toList()
+                ? sources
+                    .series()
+                    .withGaps(concerned.stream().flatMap(unit -> unit.series().stream()).toList())
                 : List.of(),
             grid.shortestTicks(),
             history ? Map.of() : before.positions(),
@@ -221,7 +223,7 @@ final class WindowRun {
       Map<SeriesKey, StaleWindows.Written> written = changes.next();
       written.forEach(
           (series, rows) ->
-              known.read(sources.series().at(series.path()).region().id(), rows.times().span()));
+              known.read(sources.series().source(series).region().id(), rows.times().span()));
       List<ResultWriter.Job> jobs = new ArrayList<>();
       for (RunnableUnits.Unit unit : concerned) {
         List<ResultRules> rules = new ArrayList<>();

@@ -103,9 +103,13 @@ public final class UserViews {
     return rights.of(account).everywhere(permission);
   }
 
+  private ClusterRegions timed(ClusterRegions seen) {
+    return new TimedRegions(new MeteredListings(seen, limit, true), limit);
+  }
+
   private UserView view(ClusterRegions seen, PointWriter writer, TemplateStatements templates) {
-    ClusterRegions timed = new TimedRegions(new MeteredListings(seen, limit, true), limit);
-    Queries queries = new Queries(timed, shared.functions(), shared.columnOrder());
+    ClusterRegions timed = timed(seen);
+    Queries queries = new Queries(timed, timed(regions), shared.functions(), shared.columnOrder());
     return new UserView(
         writer,
         queries,

@@ -8,6 +8,7 @@ import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.internal.client.ScrubbedCluster;
 import io.sluice.datanode.query.aggregate.AggregateFunctions;
+import io.sluice.datanode.query.plan.DefaultFunction;
 import io.sluice.datanode.query.scalar.ScalarFunctions;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.storage.region.scrub.ScrubReport;
@@ -69,7 +70,11 @@ class ClusterAnswersTest extends ExecutedStatements {
     assertThat(rows)
         .startsWith("|FunctionName|FunctionType|ClassName(UDF)|State|")
         .contains("|AVG|native||AVAILABLE|", "|SUBSTRING|built-inscalar||AVAILABLE|")
-        .hasSize(1 + AggregateFunctions.all().size() + ScalarFunctions.all().size());
+        .hasSize(
+            1
+                + AggregateFunctions.all().size()
+                + ScalarFunctions.all().size()
+                + DefaultFunction.values().length);
   }
 
   @Test

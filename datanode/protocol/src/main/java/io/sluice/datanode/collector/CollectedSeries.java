@@ -1,13 +1,14 @@
 package io.sluice.datanode.collector;
 
+import io.sluice.common.rpc.Receipt;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimePrecision;
+import io.sluice.common.value.Quality;
 import io.sluice.datanode.collector.core.Batch;
 import io.sluice.datanode.collector.core.StoredSamples;
 import io.sluice.datanode.collector.core.Ticks;
 import io.sluice.datanode.collector.core.Variable;
 import io.sluice.datanode.collector.port.SeriesStore;
-import io.sluice.datanode.ingest.Quality;
 import io.sluice.datanode.session.Session;
 import io.sluice.datanode.session.Sessions;
 import io.sluice.datanode.session.TypedRow;
@@ -72,7 +73,7 @@ final class CollectedSeries implements SeriesStore {
             : Stream.concat(marksOf(batch.holes()).stream(), batch.samples().stream()).toList();
     List<TypedRow> own =
         receipt.stream()
-            .map(one -> ownRow(SEQUENCE, one.time(), TSDataType.INT64, one.sequence()))
+            .map(one -> ownRow(Quality.SEQUENCE, one.time(), TSDataType.INT64, one.sequence()))
             .toList();
     int from = 0;
     do {
@@ -168,6 +169,15 @@ final class CollectedSeries implements SeriesStore {
   public List<Batch.Sample> read(List<StoredSamples.Lookup> lookups) throws IOException {
     try (Session session = open(sessions)) {
       return new SampleReader(session).read(lookups);
+    } catch (StatusException e) {
+      throw unreadable(e);
+    }
+  }
+
+  @Override
+  public List<Batch.Sample> latest(List<Variable> variables) throws IOException {
+    try (Session session = open(sessions)) {
+      return new SampleReader(session).latest(variables);
     } catch (StatusException e) {
       throw unreadable(e);
     }

@@ -1,5 +1,6 @@
 package io.sluice.datanode.collector;
 
+import io.sluice.common.value.Quality;
 import io.sluice.datanode.collector.config.CollectorSettings;
 import io.sluice.datanode.collector.core.Batch;
 import io.sluice.datanode.collector.core.ClockOffsets;
@@ -10,7 +11,6 @@ import io.sluice.datanode.collector.core.Ticks;
 import io.sluice.datanode.collector.core.Variable;
 import io.sluice.datanode.collector.port.ServerException;
 import io.sluice.datanode.collector.port.ServerSession;
-import io.sluice.datanode.ingest.Quality;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -5,7 +5,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.thread.WriteGroup;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.ingest.IngestThreads;
-import io.sluice.datanode.ingest.Quality;
+import io.sluice.datanode.ingest.RejectedValues;
 import io.sluice.datanode.ingest.WriteQueue;
 import io.sluice.datanode.session.SessionWriter;
 import io.sluice.datanode.session.TypedRow;
@@ -122,7 +122,7 @@ final class RowQueue extends WriteQueue<RowQueue.Rows, RowQueue.Written> {
         TypedRow row = rows.values.get(i);
         Map<String, String> causes = rejections(row, outcomes.get(i));
         causes.forEach((name, cause) -> rejected.put(row.device() + "." + name, cause));
-        marks.add(Quality.ofRejected(row, causes.keySet()));
+        marks.add(RejectedValues.qualities(row, causes.keySet()));
       }
     }
     writeRows(marks.stream().flatMap(row -> columns(row).stream()).toList());

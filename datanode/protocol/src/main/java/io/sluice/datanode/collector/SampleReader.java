@@ -6,11 +6,13 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.collector.core.Batch;
 import io.sluice.datanode.collector.core.StoredSamples;
 import io.sluice.datanode.collector.core.Ticks;
+import io.sluice.datanode.collector.core.Variable;
 import io.sluice.datanode.result.ResultColumn;
 import io.sluice.datanode.session.Cursor;
 import io.sluice.datanode.session.Session;
 import io.sluice.datanode.statement.schema.LegalPath;
 import io.sluice.sql.SqlParser;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -53,6 +55,33 @@ record SampleReader(Session session) {
           });
     }
     return time.get();
+  }
+
+  /** Returns the sample at the last quality of each variable that has one. */
+  List<Batch.Sample> latest(List<Variable> variables) throws StatusException {
+    Map<String, Variable> byPath = new HashMap<>();
+    for (Variable variable : variables) {
+      byPath.put(LegalPath.pattern(variable.qualitySeries()).toString(), variable);
+    }
+    List<StoredSamples.Lookup> lookups = new ArrayList<>();
+    try (Cursor cursor =
+        (Cursor)
+            session.selectLast(List.copyOf(byPath.keySet()), Long.MIN_VALUE, Session.NO_TIMEOUT)) {
+      cursor.read(
+          block -> {
+            for (int row = 0; row < block.getPositionCount(); row++) {
+              Variable variable =
+                  byPath.get(
+                      block.getColumn(0).getBinary(row).getStringValue(StandardCharsets.UTF_8));
+              long time = ticks(block.getTimeByIndex(row));
+              if (variable != null) {
+                lookups.add(new StoredSamples.Lookup(variable, time, time));
+              }
+            }
+            return block.getPositionCount();
+          });
+    }
+    return read(lookups);
   }
 
   /** Answers lookups. Those that begin within the same second share a query. */

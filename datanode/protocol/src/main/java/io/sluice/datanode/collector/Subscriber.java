@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -150,6 +151,7 @@ final class Subscriber {
       waitMs = message.kind() == Notification.Kind.PARTIAL ? NEXT_PART_WAIT_MS : 0;
     }
     commit();
+    repeatValues();
     // Time that passes elsewhere, such as in a stalled write, says nothing about the subscription.
     silentMs = received > 0 ? 0 : silentMs + WAIT_MS;
     supervise(received > 0);
@@ -214,6 +216,16 @@ final class Subscriber {
       units.stored(batch);
       batch = new Batch();
       uncommitted = false;
+    }
+  }
+
+  private void repeatValues() throws IOException {
+    OptionalLong due = recorder.dueRepetition(settings.repeatMs() * Ticks.MS);
+    if (due.isPresent()) {
+      recorder.repeat(
+          due.getAsLong(), context.series().latest(recorder.reportingVariables()), batch);
+      uncommitted = true;
+      commit();
     }
   }
 

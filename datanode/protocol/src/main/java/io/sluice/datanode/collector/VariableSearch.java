@@ -2,13 +2,12 @@ package io.sluice.datanode.collector;
 
 import io.sluice.common.net.LogText;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.value.Quality;
 import io.sluice.datanode.collector.config.CollectorSettings;
 import io.sluice.datanode.collector.config.NodePatterns;
 import io.sluice.datanode.collector.core.Variable;
 import io.sluice.datanode.collector.port.AddressSpace;
-import io.sluice.datanode.collector.port.SeriesStore;
 import io.sluice.datanode.collector.port.ServerException;
-import io.sluice.datanode.ingest.Quality;
 import io.sluice.datanode.lineprotocol.LinePaths;
 import io.sluice.datanode.statement.schema.LegalPath;
 import java.util.ArrayDeque;
@@ -179,7 +178,7 @@ public final class VariableSearch {
       return !LegalPath.of(variable.series()).isEmpty()
           && !name.contains(Quality.SUFFIX)
           && !name.equals(Quality.ONLINE)
-          && !name.equals(SeriesStore.SEQUENCE);
+          && !name.equals(Quality.SEQUENCE);
     } catch (StatusException e) {
       return false;
     }

@@ -7,7 +7,7 @@ import io.sluice.common.memory.HeapBudget;
 import io.sluice.common.net.LogText;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
-import io.sluice.datanode.ingest.Quality;
+import io.sluice.datanode.ingest.RejectedValues;
 import io.sluice.datanode.ingest.WriteQueue;
 import io.sluice.datanode.mqtt.payload.Payload;
 import io.sluice.datanode.mqtt.payload.PayloadParser;
@@ -111,7 +111,7 @@ final class MessageWriter {
     try {
       List<TypedRow> qualities = new ArrayList<>();
       for (TypedRow row : payload.typed()) {
-        qualities.add(Quality.ofRejected(row, writer.unfitMeasurements(row)));
+        qualities.add(RejectedValues.qualities(row, writer.unfitMeasurements(row)));
       }
       return WriteQueue.worst(writer.writeRowsConverting(qualities.size(), qualities::get));
     } catch (StatusException e) {

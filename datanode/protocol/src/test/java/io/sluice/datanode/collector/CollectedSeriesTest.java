@@ -6,13 +6,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.value.Quality;
 import io.sluice.datanode.access.Credentials;
 import io.sluice.datanode.collector.core.Batch;
 import io.sluice.datanode.collector.core.StoredSamples;
 import io.sluice.datanode.collector.core.Ticks;
 import io.sluice.datanode.collector.core.Variable;
 import io.sluice.datanode.ingest.IngestThreads;
-import io.sluice.datanode.ingest.Quality;
 import io.sluice.datanode.lineprotocol.LinePaths;
 import io.sluice.datanode.routing.FakeRegionAccess;
 import io.sluice.datanode.session.Cursor;
@@ -188,5 +188,19 @@ class CollectedSeriesTest {
     units.stored(valueOf(LEVEL));
 
     assertThat(scans).hasValue(1);
+  }
+
+  @Test
+  void theLatestSampleOfEachVariableIsFound() throws Exception {
+    var oil = new Variable("Objects/oil temp", "i=2", "root.plc.a-b", "`oil temp`");
+    var never = new Variable("Objects/never", "i=3", "root.plc", "never");
+    Batch.Sample bad = Batch.Sample.ofQuality(LEVEL, NOW + Ticks.SECOND, Quality.BAD);
+    write(valueOf(LEVEL));
+    write(valueOf(oil));
+    write(new Batch(List.of(bad), List.of()));
+
+    assertThat(series.latest(List.of(LEVEL, oil, never)))
+        .containsExactlyInAnyOrder(bad, valueOf(oil).samples().get(0));
+    assertThat(series.latest(List.of())).isEmpty();
   }
 }

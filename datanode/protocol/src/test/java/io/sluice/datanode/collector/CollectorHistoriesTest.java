@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.problem.Finding;
 import io.sluice.common.problem.ProblemCode;
+import io.sluice.common.value.Quality;
 import io.sluice.datanode.collector.core.Notification;
 import io.sluice.datanode.collector.core.Ticks;
-import io.sluice.datanode.collector.port.SeriesStore;
-import io.sluice.datanode.ingest.Quality;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -232,7 +232,7 @@ class CollectorHistoriesTest {
     plant.run(10);
     assertThat(plant.points(Quality.ONLINE).ceilingEntry(startMs - 5_000))
         .isEqualTo(Map.entry(startMs + HOUR_MS, false));
-    assertThat(plant.points(SeriesStore.SEQUENCE).lowerKey(startMs + HOUR_MS))
+    assertThat(plant.points(Quality.SEQUENCE).lowerKey(startMs + HOUR_MS))
         .isBetween(startMs - 3_000, startMs);
   }
 
@@ -280,5 +280,45 @@ class CollectorHistoriesTest {
             new Notification(2, Notification.Kind.COMPLETE, 0, List.of())
                 .distanceFrom(0xFFFF_FFFFL))
         .isEqualTo(2);
+  }
+
+  @Test
+  void anUnchangedValueIsRepeatedAlsoAfterARestartButNotInAGap() throws Exception {
+    start(FakePlc.Traits.CAPABLE, "repeat = 1m");
+    plant.run(300);
+    plant.restartEdge(5_000);
+    plant.run(300);
+
+    NavigableMap<Long, Object> constant = plant.points("constant");
+    assertThat(constant.tailMap(startMs).keySet())
+        .hasSizeBetween(7, 9)
+        .allMatch(ms -> ms % 60_000 == 0);
+    assertThat(constant.values()).containsOnly(constant.firstEntry().getValue());
+    assertThat(plant.points("constant@quality").keySet()).isEqualTo(constant.keySet());
+    assertTrueTimes();
+
+    long cutMs = plant.plc.nowMs;
+    plant.restartEdge(2 * HOUR_MS);
+    plant.run(300);
+    assertThat(constant.subMap(cutMs, cutMs + 2 * HOUR_MS)).isEmpty();
+    assertThat(constant.tailMap(cutMs)).hasSizeGreaterThan(2);
+    assertLossLiesInGaps();
+  }
+
+  @Test
+  void anOverflowIsMarkedAfterTheLastRepeatedValue() throws Exception {
+    start(new FakePlc.Traits(30, 7, true, true, true, true), "repeat = 1m");
+    plant.run(400);
+    long repeatedMs = plant.points("constant").lastKey();
+    plant.plc.pass(5_000); // Other values use up the waiting requests.
+    for (long value = 1; value <= 40; value++) {
+      plant.plc.variables.put(
+          "constant", new FakePlc.Change("constant", value, 0, plant.plc.nowMs * Ticks.MS));
+      plant.plc.pass(1_000);
+    }
+    plant.run(20);
+
+    assertThat(repeatedMs).isGreaterThan(startMs);
+    assertThat(plant.points("constant@quality")).containsEntry(repeatedMs + 1, Quality.STALE);
   }
 }

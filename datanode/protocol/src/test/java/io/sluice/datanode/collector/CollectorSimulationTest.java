@@ -3,7 +3,7 @@ package io.sluice.datanode.collector;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.SimulationSize;
-import io.sluice.datanode.ingest.Quality;
+import io.sluice.common.value.Quality;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;

@@ -1,10 +1,10 @@
 package io.sluice.datanode.collector;
 
+import io.sluice.common.value.Quality;
 import io.sluice.datanode.collector.core.Notification;
 import io.sluice.datanode.collector.core.Reading;
 import io.sluice.datanode.collector.core.Subscription;
 import io.sluice.datanode.collector.core.Ticks;
-import io.sluice.datanode.ingest.Quality;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

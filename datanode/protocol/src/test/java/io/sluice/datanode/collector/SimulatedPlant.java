@@ -1,7 +1,9 @@
 package io.sluice.datanode.collector;
 
 import io.sluice.common.config.SettingsException;
+import io.sluice.common.rpc.Receipt;
 import io.sluice.common.time.TimePrecision;
+import io.sluice.common.value.Quality;
 import io.sluice.datanode.collector.config.CollectorSettings;
 import io.sluice.datanode.collector.config.CollectorsParser;
 import io.sluice.datanode.collector.config.ServerAccess;
@@ -16,7 +18,6 @@ import io.sluice.datanode.collector.port.SeriesStore;
 import io.sluice.datanode.collector.port.ServerException;
 import io.sluice.datanode.collector.port.ServerSession;
 import io.sluice.datanode.collector.port.StateStore;
-import io.sluice.datanode.ingest.Quality;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -184,8 +185,7 @@ final class SimulatedPlant implements SeriesStore, StateStore {
           .ifPresent(samples::add);
     }
     samples.addAll(batch.samples());
-    receipt.ifPresent(
-        one -> points(SeriesStore.SEQUENCE).put(one.time() / Ticks.MS, one.sequence()));
+    receipt.ifPresent(one -> points(Quality.SEQUENCE).put(one.time() / Ticks.MS, one.sequence()));
     samples.stream()
         .collect(Collectors.groupingBy(Batch.Sample::variable))
         .values()
@@ -216,6 +216,17 @@ final class SimulatedPlant implements SeriesStore, StateStore {
                           (Integer) quality)));
     }
     return samples;
+  }
+
+  @Override
+  public List<Batch.Sample> latest(List<Variable> variables) {
+    List<StoredSamples.Lookup> lookups = new ArrayList<>();
+    for (Variable variable : variables) {
+      Optional.ofNullable(points(variable.quality()).lastEntry())
+          .map(last -> last.getKey() * Ticks.MS)
+          .ifPresent(time -> lookups.add(new StoredSamples.Lookup(variable, time, time)));
+    }
+    return read(lookups);
   }
 
   private void store(Batch.Sample sample) {

@@ -3,7 +3,6 @@ package io.sluice.datanode.query;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.query.plan.AggregateCalls;
-import io.sluice.datanode.query.plan.RowsWanted;
 import io.sluice.datanode.result.ResultColumn;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.expression.ExpressionText;
@@ -86,8 +85,7 @@ final class Aliases {
     if (AggregateCalls.is(given)) {
       return given;
     }
-    if (given instanceof Expression.Path path
-        && !path.nodes().equals(List.of(RowsWanted.END_TIME))) {
+    if (given instanceof Expression.Path path && !Paths.isEndTime(path)) {
       Expression column = meant(path);
       if (column == path) {
         throw refusal(

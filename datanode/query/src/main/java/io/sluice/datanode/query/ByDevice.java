@@ -38,7 +38,7 @@ final class ByDevice {
   private final SelectedSeries series;
   private final QueryContext context;
   private final Aliases aliases;
-  private final Expansion measurements = new Expansion(this::measurements);
+  private final Expansion measurements = Expansion.in(this::measurements);
 
   /** The series that the columns read, by device and by the measurement or alias in SELECT. */
   private final Map<String, SelectedSeries.Found> columnSeries = new HashMap<>();
@@ -62,7 +62,7 @@ final class ByDevice {
   }
 
   private List<Expression.Series> measurements(Expression.Path path) {
-    if (path.nodes().equals(List.of(RowsWanted.END_TIME))) {
+    if (Paths.isEndTime(path)) {
       return List.of(new Expression.Series(RowsWanted.END_TIME));
     }
     Set<Expression.Series> found = new LinkedHashSet<>();

@@ -6,6 +6,7 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.operator.RowsByTags;
 import io.sluice.datanode.query.operator.SortColumn;
 import io.sluice.datanode.query.plan.AggregateCalls;
+import io.sluice.datanode.query.plan.Holding;
 import io.sluice.datanode.query.plan.QueryContext;
 import io.sluice.datanode.query.plan.RowsPlan;
 import io.sluice.datanode.query.plan.RowsWanted;
@@ -40,6 +41,9 @@ final class ByTags {
   private final List<String> tags;
   private final TagGroups groups;
 
+  /** Null without HOLD. */
+  private final Matches matches;
+
   /**
    * @param name its title
    * @param value with measurements in place of paths
@@ -51,7 +55,8 @@ final class ByTags {
     this.series = series;
     this.context = context;
     this.tags = select.groupBy().tags();
-    this.groups = new TagGroups(select, series);
+    this.matches = context.held() ? new Matches(select, series) : null;
+    this.groups = new TagGroups(select, series, matches);
   }
 
   StatementResult.Rows rows(QueryMemory.Share memory) throws StatusException {
@@ -93,7 +98,7 @@ final class ByTags {
     if (select.byDevice()) {
       throw refusal("GROUP BY TAGS does not support align by device now.");
     }
-    if (select.where() != null) {
+    if (select.where() != null && matches == null) {
       throw refusal("Only time filters are supported in GROUP BY TAGS query");
     }
     if (select.having() != null) {
@@ -170,7 +175,9 @@ final class ByTags {
     }
     TimeRange times = RowOrder.times(select);
     GroupBy.Rows windows = select.groupBy().rows();
-    RowsWanted wanted = new RowsWanted(columns, calls, times, null, null, windows, null, context);
+    Holding holding = matches == null ? null : new Holding(series.gaps(), matches);
+    RowsWanted wanted =
+        new RowsWanted(columns, calls, times, null, null, windows, null, holding, context);
     return new RowsPlan(wanted, series.regions(), series::at);
   }
 

@@ -6,6 +6,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.operator.SortColumn;
 import io.sluice.datanode.query.plan.AggregateCalls;
+import io.sluice.datanode.query.plan.Holding;
 import io.sluice.datanode.query.plan.Lineage;
 import io.sluice.datanode.query.plan.QueryContext;
 import io.sluice.datanode.query.plan.RowsPlan;
@@ -32,7 +33,12 @@ final class ByTime {
   private final SelectedSeries series;
   private final QueryContext context;
   private final Aliases aliases;
-  private final Expansion read = new Expansion(this::series);
+
+  /** Null without HOLD. */
+  private final Holding holding;
+
+  private final Expansion.Scopes scopes;
+  private final Expansion read;
 
   /** Names series in clauses other than SELECT. */
   private final Expansion shown;
@@ -55,6 +61,15 @@ final class ByTime {
     this.series = series;
     this.context = context;
     this.aliases = new Aliases(select);
+    if (context.held()) {
+      var matches = new Matches(select, series);
+      this.holding = new Holding(series.gaps(), matches);
+      this.scopes = matches;
+    } else {
+      this.holding = null;
+      this.scopes = expression -> List.of(this::series);
+    }
+    this.read = new Expansion(scopes);
     this.shown = shown(Levels.countsAll(select));
   }
 
@@ -62,11 +77,15 @@ final class ByTime {
     List<Integer> levels = select.groupBy().levels();
     return levels.isEmpty()
         ? read
-        : new Expansion(new Levels(levels, this::series, allCounted, false));
+        : new Expansion(
+            expression ->
+                scopes.scopesOf(expression).stream()
+                    .<Expansion.Scope>map(scope -> new Levels(levels, scope, allCounted, false))
+                    .toList());
   }
 
   private List<Expression.Series> series(Expression.Path path) throws StatusException {
-    if (path.nodes().equals(List.of(RowsWanted.END_TIME))) {
+    if (Paths.isEndTime(path)) {
       return List.of(new Expression.Series(RowsWanted.END_TIME));
     }
     List<Expression.Series> found = new ArrayList<>();
@@ -180,21 +199,33 @@ final class ByTime {
   private RowsWanted wanted() throws StatusException {
     Expression having = aliases.having();
     if (having != null) {
+      if (context.held()) {
+        requireOneMatch(having);
+      }
       Expression fed = read.condition(having);
       having = shown.condition(having);
       calls.add(having, fed);
     }
     GroupBy.Rows groups = select.groupBy().rows();
     TimeRange times = RowOrder.times(select);
-    Expression groupedBy = Paths.value(groups);
+    Expression groupedBy = select.groupBy().value();
     return new RowsWanted(
         List.copyOf(places.keySet()),
         calls,
         times,
-        select.where() == null ? null : read.condition(select.where()),
+        select.where() == null || context.held() ? null : read.condition(select.where()),
         having,
         groups,
         groupedBy == null ? null : RowOrder.groupedBy(groupedBy, read),
+        holding,
         context);
+  }
+
+  private void requireOneMatch(Expression having) throws StatusException {
+    if (shown.columns(having).stream().distinct().count() > 1) {
+      throw new StatusException(
+          StatusCode.SEMANTIC_ERROR,
+          "With HOLD, HAVING cannot apply to the columns of several series at once. Add ALIGN BY DEVICE to filter each device.");
+    }
   }
 }

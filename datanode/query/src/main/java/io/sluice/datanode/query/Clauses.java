@@ -31,7 +31,7 @@ final class Clauses {
     if (!aggregated && select.having() != null) {
       throw refusal("HAVING needs an aggregate in SELECT");
     }
-    Expression groupedBy = Paths.value(select.groupBy().rows());
+    Expression groupedBy = select.groupBy().value();
     if (groupedBy != null && AggregateCalls.in(groupedBy)) {
       throw refusal("Aggregation expression shouldn't exist in group by clause");
     }

@@ -4,6 +4,7 @@ import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.query.plan.AggregateCalls;
+import io.sluice.datanode.query.plan.Holding;
 import io.sluice.datanode.query.plan.QueryContext;
 import io.sluice.datanode.query.plan.RowsPlan;
 import io.sluice.datanode.query.plan.RowsWanted;
@@ -59,17 +60,19 @@ final class DevicePlans {
   }
 
   RowsPlan of(String device) throws StatusException {
-    Expansion conditions = new Expansion(path -> ofDevice(device, path));
-    Expression groupedBy = Paths.value(select.groupBy().rows());
+    Expansion conditions = Expansion.in(path -> ofDevice(device, path));
+    Expression groupedBy = select.groupBy().value();
+    Expression where = select.where() == null ? null : conditions.condition(select.where());
     RowsWanted wanted =
         new RowsWanted(
             columns,
             calls,
             RowOrder.times(select),
-            select.where() == null ? null : conditions.condition(select.where()),
+            context.held() ? null : where,
             having,
             select.groupBy().rows(),
             groupedBy == null ? null : conditions.condition(groupedBy),
+            context.held() ? new Holding(series.gaps(), expression -> where) : null,
             context);
     return new RowsPlan(wanted, series.regions(), name -> found(device, name));
   }
@@ -101,12 +104,12 @@ final class DevicePlans {
 
   /** Refuses a GROUP BY on series that none of the devices has. */
   void requireGroupedSeries(List<String> devices) throws StatusException {
-    Expression groupedBy = Paths.value(select.groupBy().rows());
+    Expression groupedBy = select.groupBy().value();
     if (groupedBy == null) {
       return;
     }
     for (String device : devices) {
-      if (!new Expansion(path -> ofDevice(device, path)).columns(groupedBy).isEmpty()) {
+      if (!Expansion.in(path -> ofDevice(device, path)).columns(groupedBy).isEmpty()) {
         return;
       }
     }

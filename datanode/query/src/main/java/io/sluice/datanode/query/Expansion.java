@@ -2,11 +2,14 @@ package io.sluice.datanode.query;
 
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.query.aggregate.CountTime;
+import io.sluice.datanode.query.plan.DefaultFunction;
 import io.sluice.datanode.query.plan.SelectedSeries;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.expression.Literal;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Replaces the paths in expressions by series. An expression becomes one for each combination of
@@ -15,7 +18,7 @@ import java.util.List;
 final class Expansion {
   private static final Expression MISSING = new Expression.Constant(new Literal.Null());
 
-  private final Scope scope;
+  private final Scopes scopes;
 
   /** The series of a path, always in the same order. */
   @FunctionalInterface
@@ -28,13 +31,33 @@ final class Expansion {
     }
   }
 
-  Expansion(Scope scope) {
-    this.scope = scope;
+  /** Chooses the scopes in each of which an expression is expanded separately. */
+  @FunctionalInterface
+  interface Scopes {
+    List<Scope> scopesOf(Expression expression) throws StatusException;
+  }
+
+  Expansion(Scopes scopes) {
+    this.scopes = scopes;
+  }
+
+  static Expansion in(Scope scope) {
+    return new Expansion(expression -> List.of(scope));
+  }
+
+  private List<Expression> combinations(Expression expression, boolean orMissing)
+      throws StatusException {
+    List<Expression> all = new ArrayList<>();
+    for (Scope scope : scopes.scopesOf(expression)) {
+      all.addAll(combinations(expression, scope, orMissing));
+      SelectedSeries.requireColumns(all.size());
+    }
+    return all;
   }
 
   /** The columns of an expression; none when a path matches nothing. */
   List<Expression> columns(Expression expression) throws StatusException {
-    return combinations(expression, scope, false);
+    return combinations(expression, false);
   }
 
   /**
@@ -59,7 +82,7 @@ final class Expansion {
       return and == negated ? new Expression.Or(parts) : new Expression.And(parts);
     }
     List<Expression> all = new ArrayList<>();
-    for (Expression one : combinations(expression, scope, true)) {
+    for (Expression one : combinations(expression, true)) {
       all.add(negated ? new Expression.Not(one) : one);
     }
     return all.size() == 1 ? all.get(0) : new Expression.And(all);
@@ -71,10 +94,13 @@ final class Expansion {
       List<Expression.Series> series = scope.series(path);
       return series.isEmpty() && orMissing ? List.of(MISSING) : List.copyOf(series);
     }
-    if (CountTime.is(expression) && expression.parts().size() == 1) {
-      List<Expression> all =
-          combinations(expression.parts().get(0), scope, orMissing).stream().distinct().toList();
-      return all.isEmpty() ? List.of() : List.of(expression.with(all));
+    if ((CountTime.is(expression) && expression.parts().size() == 1)
+        || DefaultFunction.TOTAL.isCalledBy(expression)) {
+      Set<Expression> all = new LinkedHashSet<>();
+      for (Expression part : expression.parts()) {
+        all.addAll(combinations(part, scope, orMissing));
+      }
+      return all.isEmpty() ? List.of() : List.of(expression.with(List.copyOf(all)));
     }
     List<Expression> parts = expression.parts();
     if (parts.isEmpty()) {

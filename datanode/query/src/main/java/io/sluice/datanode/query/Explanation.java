@@ -11,6 +11,7 @@ import io.sluice.sql.expression.ExpressionText;
 import io.sluice.sql.statement.CalendarDuration;
 import io.sluice.sql.statement.Fill;
 import io.sluice.sql.statement.GroupBy;
+import io.sluice.sql.statement.Hold;
 import io.sluice.sql.statement.Select;
 import io.sluice.sql.statement.Slice;
 import io.sluice.sql.statement.SortKey;
@@ -69,6 +70,12 @@ final class Explanation {
   }
 
   private void operators(int columns) {
+    if (select.hold() != null) {
+      long ticksMax = select.hold().ticksMax();
+      steps.add(
+          "Hold each value until its next point or gap"
+              + (ticksMax == Hold.UNLIMITED ? "" : ", for at most " + ticksMax + precision.word()));
+    }
     if (select.where() != null) {
       steps.add("Filter rows: " + ExpressionText.of(select.where()));
     }
@@ -97,7 +104,7 @@ final class Explanation {
   private String groups() {
     GroupBy groupBy = select.groupBy();
     List<String> ways = new ArrayList<>();
-    Expression value = Paths.value(groupBy.rows());
+    Expression value = groupBy.value();
     if (groupBy.rows() != null) {
       ways.add(way(groupBy.rows()) + (value == null ? "" : " " + ExpressionText.of(value)));
     }

@@ -1,6 +1,7 @@
 package io.sluice.datanode.query;
 
 import io.sluice.datanode.query.aggregate.AggregateFunctions;
+import io.sluice.datanode.query.plan.DefaultFunction;
 import io.sluice.datanode.query.scalar.ScalarFunctions;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.statement.Select;
@@ -31,8 +32,21 @@ public final class FunctionNames {
             Stream.of(query.where(), query.having()))
         .filter(Objects::nonNull)
         .flatMap(FunctionNames::calledIn)
-        .filter(name -> !isBuiltIn(name) && !udfs.contains(name.toUpperCase(Locale.ROOT)))
+        .filter(
+            name ->
+                !isBuiltIn(name)
+                    && DefaultFunction.named(name).isEmpty()
+                    && !udfs.contains(name.toUpperCase(Locale.ROOT)))
         .findFirst();
+  }
+
+  /** Returns whether a query calls a {@link DefaultFunction} that none of these UDFs replaces. */
+  public static boolean callsDefault(Select query, Set<String> udfs) {
+    return query
+        .expressions()
+        .flatMap(FunctionNames::calledIn)
+        .flatMap(name -> DefaultFunction.named(name).stream())
+        .anyMatch(function -> !udfs.contains(function.name()));
   }
 
   private static Stream<String> calledIn(Expression expression) {

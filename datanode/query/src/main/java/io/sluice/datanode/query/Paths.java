@@ -3,8 +3,8 @@ package io.sluice.datanode.query;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.datanode.query.plan.RowsWanted;
 import io.sluice.sql.expression.Expression;
-import io.sluice.sql.statement.GroupBy;
 import io.sluice.sql.statement.Select;
 import io.sluice.sql.statement.SortKey;
 import java.util.ArrayList;
@@ -22,9 +22,25 @@ public final class Paths {
 
   private Paths() {}
 
+  static boolean isFull(List<String> path) {
+    return path.size() > 1 && path.get(0).equals(ROOT);
+  }
+
+  static boolean isEndTime(Expression.Path path) {
+    return path.nodes().equals(List.of(RowsWanted.END_TIME));
+  }
+
+  /** Returns the paths of series in an expression, which may be null. */
+  public static Stream<Expression.Path> in(Expression expression) {
+    return Expression.flatten(expression)
+        .filter(Expression.Path.class::isInstance)
+        .map(Expression.Path.class::cast)
+        .filter(path -> !isEndTime(path));
+  }
+
   /** The path after each prefix, or as it is when it starts at the root. */
   static List<PathPattern> patterns(List<List<String>> prefixes, List<String> path) {
-    if (path.size() > 1 && path.get(0).equals(ROOT)) {
+    if (isFull(path)) {
       return List.of(PathPattern.of(path));
     }
     List<PathPattern> patterns = new ArrayList<>();
@@ -61,7 +77,7 @@ public final class Paths {
     collect(select.where(), others);
     collect(select.having(), others);
     select.orderBy().stream().map(SortKey::value).forEach(key -> collect(key, others));
-    collect(value(select.groupBy().rows()), others);
+    collect(select.groupBy().value(), others);
     requireFew(select.prefixes(), Stream.concat(shown.stream(), others.stream()).toList());
     List<PathPattern> patterns = new ArrayList<>();
     shown.forEach(path -> patterns.addAll(patterns(select.prefixes(), path.nodes())));
@@ -91,16 +107,6 @@ public final class Paths {
           "The paths of the query have more than %d levels when they are combined with those of FROM. Name fewer paths, or use a wildcard."
               .formatted(COMBINED_NODES_MAX));
     }
-  }
-
-  /** The expression by which rows are grouped; null for none. */
-  static Expression value(GroupBy.Rows rows) {
-    if (rows instanceof GroupBy.Variation variation) {
-      return variation.value();
-    } else if (rows instanceof GroupBy.Condition condition) {
-      return condition.value();
-    }
-    return rows instanceof GroupBy.Count count ? count.value() : null;
   }
 
   private static void collect(Expression expression, List<Expression.Path> paths) {

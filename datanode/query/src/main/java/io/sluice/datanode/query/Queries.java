@@ -1,5 +1,6 @@
 package io.sluice.datanode.query;
 
+import io.sluice.common.feature.Feature;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.NanoClock;
@@ -31,18 +32,31 @@ import org.apache.tsfile.enums.TSDataType;
 /** Executes queries over all regions, for statements and client calls. Thread-safe. */
 public final class Queries {
   private final ClusterRegions regions;
+  private final ClusterRegions unrestricted;
   private final UserFunctions functions;
   private final ColumnOrder columnOrder;
   private final Profile profile;
 
-  public Queries(ClusterRegions regions, UserFunctions functions, ColumnOrder columnOrder) {
-    this(regions, functions, columnOrder, Profile.NONE);
+  /**
+   * Creates the queries of a user, who sees only some of the {@code unrestricted} regions' series.
+   */
+  public Queries(
+      ClusterRegions regions,
+      ClusterRegions unrestricted,
+      UserFunctions functions,
+      ColumnOrder columnOrder) {
+    this(regions, unrestricted, functions, columnOrder, Profile.NONE);
   }
 
   private Queries(
-      ClusterRegions regions, UserFunctions functions, ColumnOrder columnOrder, Profile profile) {
+      ClusterRegions regions,
+      ClusterRegions unrestricted,
+      UserFunctions functions,
+      ColumnOrder columnOrder,
+      Profile profile) {
     this.profile = profile;
     this.regions = regions;
+    this.unrestricted = unrestricted;
     this.functions = functions;
     this.columnOrder = columnOrder;
   }
@@ -57,8 +71,9 @@ public final class Queries {
       return last(select, zone, memory);
     }
     if (!select.groupBy().tags().isEmpty()) {
-      SelectedSeries series = SelectedSeries.of(regions, Paths.of(select), columnOrder);
-      return new ByTags(UserAggregates.marked(select, functions), series, context(zone))
+      SelectedSeries series = seriesOf(select);
+      return new ByTags(
+              resolved(select), series, context(select, zone, /* continuous= */ false, memory))
           .rows(memory);
     }
     return selected(select, zone, memory).rows();
@@ -74,49 +89,52 @@ public final class Queries {
     if (explain.analyze()) {
       Analysis.Planner planner =
           (measuredRegions, measured) ->
-              new Queries(measuredRegions, functions, columnOrder, measured)
+              new Queries(measuredRegions, unrestricted, functions, columnOrder, measured)
                   .select(select, zone, memory)
                   .blocks();
       return Analysis.of(planner, regions, explain.verbose(), NanoClock.SYSTEM);
     }
     StatementResult.Rows rows = select(select, zone, memory);
     rows.blocks().close();
-    SelectedSeries series = SelectedSeries.of(regions, Paths.of(select), columnOrder);
     return Explanation.of(
-        UserAggregates.marked(select, functions),
-        series,
-        rows.columns().size(),
-        regions.precision());
+        resolved(select), seriesOf(select), rows.columns().size(), regions.precision());
   }
 
   /** The rows of a SELECT without LAST, with their devices and series. */
   public SelectedRows selected(Select select, ZoneId zone, QueryMemory.Share memory)
       throws StatusException {
-    return selected(select, seriesOf(select), context(zone), memory);
+    return selected(
+        select, seriesOf(select), context(select, zone, /* continuous= */ false, memory));
   }
 
   /** Finds the series that a SELECT reads. */
   public SelectedSeries seriesOf(Select select) throws StatusException {
-    return SelectedSeries.of(regions, Paths.of(select), columnOrder);
+    SelectedSeries series = SelectedSeries.of(regions, Paths.of(select), columnOrder);
+    if (select.hold() == null) {
+      return series;
+    }
+    regions.features().require(Feature.HELD_VALUES);
+    return series.held(unrestricted);
   }
 
   /** Returns the rows for a continuous query, as if only the given series existed. */
   public SelectedRows continued(
       Select select, SelectedSeries series, ZoneId zone, QueryMemory.Share memory)
       throws StatusException {
-    return selected(
-        select,
-        series,
-        new QueryContext(
-            new TimeBase(zone, regions.precision()), functions, profile, /* continuous= */ true),
-        memory);
+    return selected(select, series, context(select, zone, /* continuous= */ true, memory));
   }
 
-  private SelectedRows selected(
-      Select given, SelectedSeries series, QueryContext context, QueryMemory.Share memory)
+  /** Finding the series must precede this, because it refreshes the catalog with the functions. */
+  private Select resolved(Select given) throws StatusException {
+    Select select = ResolvedCalls.marked(given, functions);
+    HeldClauses.check(select);
+    return select;
+  }
+
+  private SelectedRows selected(Select given, SelectedSeries series, QueryContext context)
       throws StatusException {
-    // Finding the series has refreshed the catalog, which names the functions too.
-    Select select = UserAggregates.marked(given, functions);
+    QueryMemory.Share memory = context.memory();
+    Select select = resolved(given);
     Clauses.check(select);
     if (!select.byDevice()) {
       var query = new ByTime(select, series, context);
@@ -127,20 +145,26 @@ public final class Queries {
     return new SelectedRows(rows, query.shownDevices(), series, query::lineages);
   }
 
-  private QueryContext context(ZoneId zone) {
+  private QueryContext context(
+      Select select, ZoneId zone, boolean continuous, QueryMemory.Share memory) {
     return new QueryContext(
-        new TimeBase(zone, regions.precision()), functions, profile, /* continuous= */ false);
+        new TimeBase(zone, regions.precision()),
+        functions,
+        profile,
+        continuous,
+        select.hold(),
+        memory);
   }
 
   private StatementResult.Rows last(Select select, ZoneId zone, QueryMemory.Share memory)
       throws StatusException {
     List<PathPattern> patterns = Paths.ofColumns(select);
     var order = new LastOrder(select.orderBy());
-    UserCalls calls = new UserCalls(context(zone));
+    UserCalls calls = new UserCalls(context(select, zone, /* continuous= */ false, memory));
     ColumnExpression where =
         select.where() == null
             ? null
-            : new ExpressionCompiler(part -> null, calls).clause("WHERE", select.where());
+            : new ExpressionCompiler(part -> null, calls).clause("WHERE", resolved(select).where());
     StatementResult.Rows rows =
         last(patterns, select.times(), where, order.reversesSeries(), memory);
     RowBlocks ordered =

@@ -149,7 +149,9 @@ final class RowOrder {
     List<Expression> all = expansion.columns(value).stream().distinct().toList();
     if (all.size() != 1) {
       throw new StatusException(
-          StatusCode.SEMANTIC_ERROR, "Expression in group by should indicate one value");
+          StatusCode.SEMANTIC_ERROR,
+          "Expression in group by should indicate one value"
+              + (all.isEmpty() ? "" : ". To group each device separately, add ALIGN BY DEVICE."));
     }
     return all.get(0);
   }

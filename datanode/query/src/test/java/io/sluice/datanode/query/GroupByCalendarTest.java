@@ -105,7 +105,7 @@ class GroupByCalendarTest {
     String select = "select count(s) from root.c.d group by ";
     cluster.check(
         select + "([0,1), 1d, 'UTC')",
-        "701: GROUP BY with a time zone requires DAY, WEEK or MONTH instead of 1d");
+        "701: GROUP BY with a time zone requires HOUR, SHIFT, DAY, WEEK or MONTH instead of 1d");
     cluster.check(select + "([0,1), day, 'Berlin')", "701: Unknown time zone Berlin.");
     cluster.check(select + "(day, 'UTC')", "701: The query time range should be specified");
   }

@@ -27,11 +27,14 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.StringJoiner;
 import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
+import org.apache.tsfile.utils.Binary;
 
 /**
  * A cluster of fakes whose answers are short enough to stand beside their statements. Closing it
@@ -50,7 +53,7 @@ public final class QueriedCluster implements AutoCloseable {
   QueriedCluster(Path functionJars) {
     var functions =
         new CatalogFunctions(databases::catalog, new JarFolder(functionJars), WindowRows.ofHeap());
-    queries = new Queries(databases, functions, ColumnOrder.IOTDB);
+    queries = new Queries(databases, databases, functions, ColumnOrder.IOTDB);
   }
 
   /** Runs a query, or a statement that {@link TestRows} accepts. */
@@ -111,6 +114,28 @@ public final class QueriedCluster implements AutoCloseable {
       return e.code() + ": " + e.getMessage();
     }
     return rows.toString();
+  }
+
+  /** Returns the rows of a query, each beginning with its time if it has one. Texts are strings. */
+  List<List<Object>> rows(String sql) throws StatusException {
+    StatementResult.Rows result = (StatementResult.Rows) execute(sql);
+    List<List<Object>> rows = new ArrayList<>();
+    try (RowBlocks blocks = result.blocks()) {
+      for (TsBlock block = blocks.next(); block != null; block = blocks.next()) {
+        for (int row = 0; row < block.getPositionCount(); row++) {
+          List<Object> values =
+              new ArrayList<>(result.withTime() ? List.of(block.getTimeByIndex(row)) : List.of());
+          for (ResultColumn column : result.columns()) {
+            Column all = block.getColumn(column.block());
+            Object value = all.isNull(row) ? null : all.getObject(row);
+            values.add(
+                value instanceof Binary text ? text.getStringValue(StandardCharsets.UTF_8) : value);
+          }
+          rows.add(values);
+        }
+      }
+    }
+    return rows;
   }
 
   /** Checks the {@link #values} of a query, or the start of its error. */

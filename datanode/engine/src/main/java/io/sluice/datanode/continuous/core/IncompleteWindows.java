@@ -39,13 +39,14 @@ final class IncompleteWindows {
     this.listedAsDeleted = listedAsDeleted;
     boolean combined = lineage.combinesSeries();
     for (Lineage.Term term : lineage.terms()) {
+      // The last point of @online expires long before the values that follow it.
+      List<Reach> reaches = term.recordsGaps() ? List.of() : term.reaches();
       for (SeriesKey series : term.series()) {
         for (Loss loss : facts.losses(series)) {
           if (loss instanceof Loss.Reset reset) {
-            addReset(
-                series, reset, term.reaches().stream().anyMatch(Reach::spansWindows), combined);
+            addReset(series, reset, reaches.stream().anyMatch(Reach::spansWindows), combined);
           } else {
-            addLoss(series, loss, term.reaches());
+            addLoss(series, loss, reaches);
           }
         }
       }

@@ -6,6 +6,7 @@ import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;
 import io.sluice.datanode.query.FunctionNames;
 import io.sluice.datanode.query.aggregate.AggregateFunctions;
+import io.sluice.datanode.query.plan.DefaultFunction;
 import io.sluice.datanode.query.scalar.ScalarFunctions;
 import io.sluice.datanode.query.user.CatalogFunctions;
 import io.sluice.datanode.result.ResultTable;
@@ -84,6 +85,11 @@ final class FunctionStatements {
     }
     for (String name : ScalarFunctions.all()) {
       table.row(name.toUpperCase(Locale.ROOT), "built-in scalar", "", AVAILABLE);
+    }
+    for (DefaultFunction one : DefaultFunction.values()) {
+      if (!functions.exists(one.name())) {
+        table.row(one.name(), one.isAggregate() ? "native" : "built-in scalar", "", AVAILABLE);
+      }
     }
     functions.all().forEach((name, type) -> table.row(describe(name, type)));
     return table.result();

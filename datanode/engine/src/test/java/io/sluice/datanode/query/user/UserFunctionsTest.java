@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.datanode.query.plan.DefaultFunction;
 import io.sluice.datanode.result.PrintedTable;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.statement.FakeCluster;
@@ -145,5 +146,19 @@ class UserFunctionsTest {
     execute("drop function doubled");
     assertThatThrownBy(() -> ask("select doubled(n) from root.p.a"))
         .hasMessageStartingWith("Function doubled is not supported");
+  }
+
+  @Test
+  void aFunctionKeepsANameThatHasBecomeBuiltIn() throws StatusException {
+    assertThat(ask("select median(n) as m from root.p.a")).isEqualTo("|m|;|2.0|");
+
+    for (DefaultFunction function : DefaultFunction.values()) {
+      execute("create function " + function + " as '" + SAMPLES + "Doubled'");
+      assertThat(ask("select " + function + "(n) as m from root.p.a limit 1"))
+          .isEqualTo("|Time|m|;|1|x2|");
+      assertThat(ask("show functions")).containsOnlyOnce("|" + function + "|");
+      execute("drop function " + function);
+    }
+    assertThat(ask("select median(n) as m from root.p.a")).isEqualTo("|m|;|2.0|");
   }
 }

@@ -7,6 +7,7 @@ import io.sluice.common.path.PathPattern;
  *
  * @param path below which the series are stored
  * @param deadband 0 for none
+ * @param repeatMs how often unchanged values are stored again; 0 for never
  */
 public record CollectorSettings(
     String name,
@@ -15,12 +16,13 @@ public record CollectorSettings(
     String path,
     long samplingMs,
     double deadband,
+    long repeatMs,
     boolean usesSourceTime,
     boolean correctsClock) {
 
   public CollectorSettings withNodes(NodePatterns others) {
     return new CollectorSettings(
-        name, server, others, path, samplingMs, deadband, usesSourceTime, correctsClock);
+        name, server, others, path, samplingMs, deadband, repeatMs, usesSourceTime, correctsClock);
   }
 
   /** Returns all series that the collector can write. */

@@ -28,7 +28,7 @@ public final class SectionBuilder {
   private static final Pattern NUMBER = Pattern.compile("\\d{1,18}(\\.\\d{1,18})?");
   private static final Map<String, Long> UNITS =
       Map.of("ms", 1L, "s", 1_000L, "m", 60_000L, "h", 3_600_000L);
-  private static final long SAMPLING_MS_MIN = 10;
+
   private static final int PORT_MAX = 65_535;
   private static final int PATH_CHARS_MAX = 255;
 
@@ -43,6 +43,7 @@ public final class SectionBuilder {
   private String path = "";
   private long samplingMs = 1_000;
   private double deadband;
+  private long repeatMs;
   private boolean usesSourceTime = true;
   private boolean correctsClock = true;
 
@@ -70,7 +71,8 @@ public final class SectionBuilder {
           nodes.add(value);
         }
         case "path" -> path = path(value);
-        case "sampling" -> samplingMs = durationMs(value);
+        case "sampling" -> samplingMs = durationMs(value, "10ms", "1h", "250ms, 1s or 5m");
+        case "repeat" -> repeatMs = durationMs(value, "1m", "24h", "15m or 1h");
         case "deadband" -> {
           require(NUMBER.matcher(value).matches(), "it must be a number such as 0.5");
           deadband = Double.parseDouble(value);
@@ -79,7 +81,7 @@ public final class SectionBuilder {
         case "clock" -> correctsClock = isFirst(value, "edge", "server");
         default ->
             throw new IllegalArgumentException(
-                "unknown setting. Use url, security, server_certificate, user, password_file, nodes, path, sampling, deadband, time or clock");
+                "unknown setting. Use url, security, server_certificate, user, password_file, nodes, path, sampling, deadband, repeat, time or clock");
       }
     } catch (IllegalArgumentException | StatusException e) {
       throw new IllegalArgumentException(key + ": " + e.getMessage(), e);
@@ -100,6 +102,9 @@ public final class SectionBuilder {
     require(
         given.contains("user") == given.contains("password_file"),
         "user and password_file must be set together");
+    require(
+        repeatMs == 0 || correctsClock,
+        "repeat cannot be combined with clock = server, because a repeated value could hide one that arrives late");
     return new CollectorSettings(
         name,
         new ServerAccess(url, encrypted, certificate, user, passwordFile),
@@ -107,6 +112,7 @@ public final class SectionBuilder {
         path,
         samplingMs,
         deadband,
+        repeatMs,
         usesSourceTime,
         correctsClock);
   }
@@ -133,13 +139,17 @@ public final class SectionBuilder {
     return LegalPath.of(value);
   }
 
-  private static long durationMs(String value) {
-    Matcher parts = DURATION.matcher(value);
-    long ms = parts.matches() ? Long.parseLong(parts.group(1)) * UNITS.get(parts.group(2)) : 0;
+  private static long durationMs(String value, String least, String greatest, String examples) {
     require(
-        ms >= SAMPLING_MS_MIN && ms <= UNITS.get("h"),
-        "'" + value + "' is not a duration from 10ms to 1h, such as 250ms, 1s or 5m");
-    return ms;
+        millis(value) >= millis(least) && millis(value) <= millis(greatest),
+        "'%s' is not a duration from %s to %s, such as %s"
+            .formatted(value, least, greatest, examples));
+    return millis(value);
+  }
+
+  private static long millis(String duration) {
+    Matcher parts = DURATION.matcher(duration);
+    return parts.matches() ? Long.parseLong(parts.group(1)) * UNITS.get(parts.group(2)) : 0;
   }
 
   private static boolean isFirst(String value, String first, String second) {

@@ -1,6 +1,6 @@
 package io.sluice.datanode.collector.core;
 
-import io.sluice.datanode.ingest.Quality;
+import io.sluice.common.value.Quality;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -50,6 +51,7 @@ public final class Recorder {
   private Gaps gaps;
   private long trustedRun;
   private long now = Ticks.NONE;
+  private long repeatedAt = Ticks.NONE;
 
   /** The rules for timestamps. {@code step} is the distance of two adjacent ones. */
   public record Options(boolean usesSourceTime, boolean correctsClock, long step) {}
@@ -158,6 +160,7 @@ public final class Recorder {
       confirmed = now;
       acceptedAt.clear();
       roundStart = Ticks.NONE;
+      repeatedAt = Ticks.NONE;
       samples.rewind();
     }
   }
@@ -357,6 +360,49 @@ public final class Recorder {
     if (!changed.isEmpty()) {
       subscription.items().forEach(changed::putIfAbsent);
       subscription = subscription.with(changed, subscription.missing());
+    }
+  }
+
+  /**
+   * Returns the multiple of an interval at which unchanged values should now be stored again. It
+   * lies so far back that no reading can still precede it, and outside of any gap.
+   */
+  public OptionalLong dueRepetition(long interval) {
+    if (interval == 0
+        || phase != Progress.Phase.INTACT
+        || gaps.isOpen()
+        || roundStart != Ticks.NONE) {
+      return OptionalLong.empty();
+    }
+    long complete = settled() - 2 * ClockOffsets.TOLERANCE;
+    long time = complete - Math.floorMod(complete, interval);
+    return time > repeatedAt && time > gaps.lostUntil()
+        ? OptionalLong.of(time)
+        : OptionalLong.empty();
+  }
+
+  /** Returns the variables whose latest sample is their present state. */
+  public List<Variable> reportingVariables() {
+    return subscription.items().values().stream()
+        .filter(item -> item.firstMessage() != 0)
+        .map(Subscription.Item::variable)
+        .filter(variable -> !variable.nodeId().isEmpty())
+        .toList();
+  }
+
+  /**
+   * Adds those of the latest stored values that precede a {@linkplain #dueRepetition time} again at
+   * that time.
+   */
+  public void repeat(long time, List<Batch.Sample> latest, Batch batch) {
+    repeatedAt = time;
+    samples.repeatedAt(time);
+    for (Batch.Sample one : latest) {
+      if (one.type() != null && one.time() < time) {
+        batch
+            .samples()
+            .add(new Batch.Sample(one.variable(), time, one.type(), one.value(), one.quality()));
+      }
     }
   }
 

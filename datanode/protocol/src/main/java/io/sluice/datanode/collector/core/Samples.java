@@ -228,6 +228,13 @@ final class Samples {
     return time == Ticks.NONE ? time : time - Math.floorMod(time, options.step());
   }
 
+  /** The mark of a later overflow must follow the repeated values, or these would end its gap. */
+  void repeatedAt(long time) {
+    tracks.values().stream()
+        .filter(track -> track.time != Ticks.NONE)
+        .forEach(track -> track.time = Math.max(track.time, time));
+  }
+
   /** Forgets all times after the clock has gone back. */
   void rewind() {
     tracks.clear();

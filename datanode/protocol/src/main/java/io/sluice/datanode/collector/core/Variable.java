@@ -1,6 +1,6 @@
 package io.sluice.datanode.collector.core;
 
-import io.sluice.datanode.ingest.Quality;
+import io.sluice.common.value.Quality;
 
 /**
  * A variable of a server, and its series.
@@ -15,9 +15,7 @@ public record Variable(String path, String nodeId, String device, String measure
 
   /** Returns the measurement of its qualities. */
   public String quality() {
-    return measurement.endsWith("`")
-        ? measurement.substring(0, measurement.length() - 1) + Quality.SUFFIX + "`"
-        : measurement + Quality.SUFFIX;
+    return Quality.measurementOf(measurement);
   }
 
   public String qualitySeries() {

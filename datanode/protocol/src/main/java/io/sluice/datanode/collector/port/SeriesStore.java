@@ -14,7 +14,6 @@ import java.util.SortedMap;
  * The series of one collector. A write retries until it is durable, or until the collector stops.
  */
 public interface SeriesStore {
-  String SEQUENCE = "@sequence";
 
   /** A point of {@code @sequence}. */
   record Receipt(long time, long sequence) {}
@@ -30,6 +29,9 @@ public interface SeriesStore {
 
   /** Returns the stored points that the lookups ask for. */
   List<Batch.Sample> read(List<StoredSamples.Lookup> lookups) throws IOException;
+
+  /** Returns the latest sample of each variable that has one. */
+  List<Batch.Sample> latest(List<Variable> variables) throws IOException;
 
   /** Writes points of {@code @online}. */
   void mark(SortedMap<Long, Boolean> online) throws IOException;

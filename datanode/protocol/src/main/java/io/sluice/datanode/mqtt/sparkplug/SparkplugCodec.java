@@ -1,7 +1,7 @@
 package io.sluice.datanode.mqtt.sparkplug;
 
 import io.sluice.common.path.InvisibleCharacters;
-import io.sluice.datanode.ingest.Quality;
+import io.sluice.common.value.Quality;
 import io.sluice.datanode.mqtt.payload.Limits;
 import io.sluice.datanode.mqtt.payload.MalformedPayloadException;
 import io.sluice.datanode.mqtt.sparkplug.core.Datatypes;

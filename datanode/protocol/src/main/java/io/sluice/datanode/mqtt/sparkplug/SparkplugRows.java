@@ -2,7 +2,7 @@ package io.sluice.datanode.mqtt.sparkplug;
 
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeScale;
-import io.sluice.datanode.ingest.Quality;
+import io.sluice.common.value.Quality;
 import io.sluice.datanode.lineprotocol.LinePaths;
 import io.sluice.datanode.mqtt.payload.Limits;
 import io.sluice.datanode.mqtt.payload.MalformedPayloadException;

@@ -24,6 +24,7 @@ class CollectorsParserTest {
       value = {
         "sampling = 1000 | line 6: sampling: '1000' is not a duration",
         "sampling = 1ms | from 10ms to 1h",
+        "repeat = 30s | from 1m to 24h",
         "deadband = -1 | line 6: deadband",
         "password = x | line 6: password: unknown setting",
         "path = root.other | line 6: path: it is set twice",

@@ -37,4 +37,7 @@ public interface Accumulator {
 
   /** Appends the result for the rows so far, or null. */
   void write(ColumnBuilder results) throws StatusException;
+
+  /** Releases the memory that this accumulator has reserved. It is not used afterwards. */
+  default void discard() {}
 }

@@ -61,7 +61,7 @@ public record Attributes(String function, Map<String, String> byKey, TimeBase ti
   }
 
   /** Rejects all other attributes. */
-  void requireOnly(List<String> keys) throws StatusException {
+  public void requireOnly(List<String> keys) throws StatusException {
     for (String key : byKey.keySet()) {
       if (keys.stream().noneMatch(key::equalsIgnoreCase)) {
         throw refusal(

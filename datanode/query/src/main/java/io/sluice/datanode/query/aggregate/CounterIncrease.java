@@ -67,7 +67,7 @@ final class CounterIncrease implements Accumulator {
   private boolean hasPoints;
   private double increase;
 
-  private static StepRule ruleOf(Attributes attributes) throws StatusException {
+  static StepRule ruleOf(Attributes attributes) throws StatusException {
     attributes.requireOnly(List.of("wrapsAt", "tolerance"));
     var rule =
         new StepRule(

@@ -6,14 +6,14 @@ import org.apache.tsfile.block.column.ColumnBuilder;
 /** {@code avg} of what was summed up and counted in parts. */
 final class MeanOfSums implements Accumulator {
   private double sum;
-  private long count;
+  private double count;
 
   @Override
   public void add(Column times, Column[] arguments, int from, int to) {
     for (int row = from; row < to; row++) {
       if (!arguments[0].isNull(row)) {
         sum += arguments[0].getDouble(row);
-        count += arguments[1].getLong(row);
+        count += arguments[1].getDouble(row);
       }
     }
   }

@@ -25,7 +25,7 @@ final class Mode implements Accumulator {
   public void add(Column times, Column[] arguments, int from, int to) throws StatusException {
     for (int row = from; row < to; row++) {
       if (!arguments[0].isNull(row)) {
-        count(arguments[0].getObject(row), 1);
+        count(arguments[0].getObject(row), Weights.of(arguments, row));
       }
     }
   }

@@ -2,9 +2,9 @@ package io.sluice.datanode.query.aggregate;
 
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
+import io.sluice.datanode.query.expression.Order;
 import java.util.Optional;
 import org.apache.tsfile.block.column.Column;
-import org.apache.tsfile.enums.TSDataType;
 
 /** Reads single values of an aggregate's argument, also outside of the query's time range. */
 public interface PointLookup {
@@ -16,10 +16,7 @@ public interface PointLookup {
     }
 
     private static Point at(long time, Column values, int row) {
-      if (values.getDataType() == TSDataType.BOOLEAN) {
-        return new Point(time, values.getBoolean(row) ? 1 : 0);
-      }
-      return new Point(time, values.getDouble(row));
+      return new Point(time, Order.number(values, row));
     }
   }
 

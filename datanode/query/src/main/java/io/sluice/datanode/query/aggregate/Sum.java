@@ -12,22 +12,29 @@ import org.apache.tsfile.enums.TSDataType;
 /** {@code sum} and {@code avg} of numbers, as DOUBLE. */
 final class Sum implements Accumulator {
   private final boolean average;
+  private final double unit;
   private double sum;
   private final IntegerSum integers = new IntegerSum();
   private long count;
 
-  private Sum(boolean average) {
+  private Sum(boolean average, double unit) {
+    this.unit = unit;
     this.average = average;
   }
 
   static Aggregation of(List<TSDataType> types, Attributes attributes) throws StatusException {
     requireNumber(types, attributes);
-    return new Aggregation(TSDataType.DOUBLE, () -> new Sum(false));
+    return inUnits(1);
+  }
+
+  /** Returns the sum divided by a constant. */
+  static Aggregation inUnits(double unit) {
+    return new Aggregation(TSDataType.DOUBLE, () -> new Sum(false, unit));
   }
 
   static Aggregation average(List<TSDataType> types, Attributes attributes) throws StatusException {
     requireNumber(types, attributes);
-    return new Aggregation(TSDataType.DOUBLE, () -> new Sum(true));
+    return new Aggregation(TSDataType.DOUBLE, () -> new Sum(true, 1));
   }
 
   /** In the words that clients know. */
@@ -72,7 +79,7 @@ final class Sum implements Accumulator {
       results.appendNull();
     } else {
       double total = sum + integers.toDouble();
-      results.writeDouble(average ? total / count : total);
+      results.writeDouble(total / (average ? (double) count : unit));
     }
   }
 }

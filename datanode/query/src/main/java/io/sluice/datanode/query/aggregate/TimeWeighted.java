@@ -86,8 +86,7 @@ final class TimeWeighted implements AggregateFunction {
     return other.equalsIgnoreCase(value);
   }
 
-  private static long ticks(Attributes attributes, String key, long byDefault)
-      throws StatusException {
+  static long ticks(Attributes attributes, String key, long byDefault) throws StatusException {
     String value = attributes.get(key);
     if (value == null) {
       return byDefault;

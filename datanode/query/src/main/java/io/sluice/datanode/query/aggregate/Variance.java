@@ -15,7 +15,7 @@ import org.apache.tsfile.enums.TSDataType;
 final class Variance implements Accumulator {
   private final boolean sample;
   private final boolean root;
-  private long count;
+  private double count;
 
   /** Subtracted from all values, so that large integers keep their last digits. */
   private long origin;
@@ -57,9 +57,10 @@ final class Variance implements Accumulator {
                 ? Order.difference(values.getLong(row), origin)
                 : values.getDouble(row) - (double) origin;
         double distance = value - mean;
-        count++;
-        mean += distance / count;
-        sum += distance * (value - mean);
+        double weight = (double) Weights.of(arguments, row);
+        count += weight;
+        mean += distance / (count / weight);
+        sum += weight * distance * (value - mean);
       }
     }
   }
@@ -78,7 +79,7 @@ final class Variance implements Accumulator {
       sum = that.sum;
       return;
     }
-    long both = count + that.count;
+    double both = count + that.count;
     double distance = Order.difference(that.origin, origin) + (that.mean - mean);
     sum = sum + that.sum + distance * distance * that.count * count / both;
     mean += distance * that.count / both;
@@ -87,7 +88,7 @@ final class Variance implements Accumulator {
 
   @Override
   public void write(ColumnBuilder results) {
-    long divisor = sample ? count - 1 : count;
+    double divisor = sample ? count - 1 : count;
     if (divisor <= 0) {
       results.appendNull();
     } else {

@@ -31,7 +31,7 @@ public final class Builders {
     };
   }
 
-  /** Copies the rows of a block at ascending positions. */
+  /** Copies the rows of a block at some positions. */
   public static TsBlock rowsAt(TsBlock block, int[] positions) {
     Column[] columns = block.getValueColumns().clone();
     for (int i = 0; i < columns.length; i++) {

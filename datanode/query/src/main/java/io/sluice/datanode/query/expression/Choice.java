@@ -14,13 +14,28 @@ import org.apache.tsfile.read.common.block.TsBlock;
  * @param type that of all results; DOUBLE for numbers
  * @param results one for each condition, and then the result when no condition is true
  * @param lazy whether a result is computed only for the rows that choose it
+ * @param strict whether the result is null if a condition is null before one is true
  */
 public record Choice(
     TSDataType type,
     List<ColumnExpression> conditions,
     List<ColumnExpression> results,
-    boolean lazy)
+    boolean lazy,
+    boolean strict)
     implements ColumnExpression {
+  /** The branch of a row without a result. */
+  private static final int NONE = -1;
+
+  /** Returns an expression that is null unless a condition is true. */
+  public static Choice when(ColumnExpression condition, ColumnExpression value, boolean lazy) {
+    return new Choice(
+        value.type(),
+        List.of(condition),
+        List.of(value, Constant.missing(value.type())),
+        lazy,
+        /* strict= */ false);
+  }
+
   @Override
   public Column evaluate(TsBlock rows) throws StatusException {
     if (type == TSDataType.DOUBLE) {
@@ -34,6 +49,10 @@ public record Choice(
     int[] taken = new int[values.length];
     ColumnBuilder chosen = Builders.column(branches.length, type);
     for (int row = 0; row < branches.length; row++) {
+      if (branches[row] == NONE) {
+        chosen.appendNull();
+        continue;
+      }
       Column value = values[branches[row]];
       int position = lazy ? taken[branches[row]]++ : row;
       if (value.isNull(position)) {
@@ -72,10 +91,10 @@ public record Choice(
     int[] branches = new int[rows.getPositionCount()];
     for (int row = 0; row < branches.length; row++) {
       int i = 0;
-      while (i < tests.length && (tests[i].isNull(row) || !tests[i].getBoolean(row))) {
+      while (i < tests.length && (tests[i].isNull(row) ? !strict : !tests[i].getBoolean(row))) {
         i++;
       }
-      branches[row] = i;
+      branches[row] = i < tests.length && tests[i].isNull(row) ? NONE : i;
     }
     return branches;
   }

@@ -71,6 +71,14 @@ public enum Order {
     return comparison.holds(a == b ? 0 : Double.compare(a, b));
   }
 
+  /** Returns a number or a boolean that is not missing. True is 1, and false is 0. */
+  public static double number(Column values, int row) {
+    if (values.getDataType() == TSDataType.BOOLEAN) {
+      return values.getBoolean(row) ? 1 : 0;
+    }
+    return values.getDouble(row);
+  }
+
   /** Whether values of the type can be calculated with. */
   public static boolean numeric(TSDataType type) {
     return switch (type) {

@@ -30,4 +30,9 @@ public interface Grouping {
   default boolean answered(long rows) {
     return true;
   }
+
+  /** Returns the last timestamp that a row stands for. */
+  default long lastTime(TsBlock block, int row) {
+    return block.getTimeByIndex(row);
+  }
 }

@@ -120,5 +120,12 @@ public final class Groups {
       joined[i].write(answer.getColumnBuilder(i + 1));
     }
     answer.declarePosition();
+    discard(group);
+  }
+
+  static void discard(Accumulator[] group) {
+    for (Accumulator accumulator : group) {
+      accumulator.discard();
+    }
   }
 }

@@ -57,7 +57,7 @@ public final class RowsByNeighbours extends RowsOver {
       Grouping.Place place = grouping.place(block, values, row);
       if (place == Grouping.Place.GOES_ON && group != null) {
         rowCount++;
-        lastMs = block.getTimeByIndex(row);
+        lastMs = grouping.lastTime(block, row);
         continue;
       }
       add(from, row);
@@ -67,17 +67,17 @@ public final class RowsByNeighbours extends RowsOver {
       }
       if (place == Grouping.Place.BEGINS || place == Grouping.Place.GOES_ON) {
         from = row;
-        open(block.getTimeByIndex(row));
+        open(block, row);
       }
     }
     add(from, block.getPositionCount());
   }
 
-  private void open(long timeMs) {
+  private void open(TsBlock block, int row) {
     group = groups.open();
     rowCount = 1;
-    firstMs = timeMs;
-    lastMs = timeMs;
+    firstMs = block.getTimeByIndex(row);
+    lastMs = grouping.lastTime(block, row);
   }
 
   private void add(int from, int to) throws StatusException {
@@ -89,6 +89,8 @@ public final class RowsByNeighbours extends RowsOver {
   private void close(TsBlockBuilder answer) throws StatusException {
     if (group != null && grouping.answered(rowCount)) {
       groups.write(group, firstMs, lastMs, answer);
+    } else if (group != null) {
+      Groups.discard(group);
     }
     group = null;
   }

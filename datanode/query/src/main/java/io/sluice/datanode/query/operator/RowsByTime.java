@@ -130,7 +130,7 @@ public final class RowsByTime extends RowsOver {
       TimeWindow window = windows.next();
       readTo(window.lastMs());
       while (!panes.isEmpty() && panes.peek().firstMs() < window.firstMs()) {
-        panes.remove();
+        Groups.discard(panes.remove().group());
       }
       Accumulator[] group = groups.open();
       for (Pane pane : panes) {

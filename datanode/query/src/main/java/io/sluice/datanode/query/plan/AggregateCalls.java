@@ -16,6 +16,7 @@ public final class AggregateCalls {
 
   public static boolean is(Expression expression) {
     return expression instanceof Expression.UserAggregate
+        || DefaultFunction.of(expression).filter(DefaultFunction::isAggregate).isPresent()
         || (expression instanceof Expression.Call call
             && AggregateFunctions.named(call.name()) != null);
   }
@@ -30,9 +31,7 @@ public final class AggregateCalls {
    */
   public void add(Expression shown, Expression read) {
     if (is(read)) {
-      Expression.Call call =
-          read instanceof Expression.UserAggregate user ? user.call() : (Expression.Call) read;
-      inputs.computeIfAbsent(shown, absent -> new LinkedHashSet<>()).add(call);
+      inputs.computeIfAbsent(shown, absent -> new LinkedHashSet<>()).add(callOf(read));
       return;
     }
     for (int i = 0; i < read.parts().size(); i++) {
@@ -43,5 +42,14 @@ public final class AggregateCalls {
   /** For each call that is shown, the calls from which it is computed. */
   public Map<Expression, Set<Expression.Call>> inputs() {
     return inputs;
+  }
+
+  private static Expression.Call callOf(Expression aggregate) {
+    if (aggregate instanceof Expression.DefaultCall builtIn) {
+      return DefaultFunction.withAttributes(builtIn);
+    }
+    return aggregate instanceof Expression.UserAggregate user
+        ? user.call()
+        : (Expression.Call) aggregate;
   }
 }

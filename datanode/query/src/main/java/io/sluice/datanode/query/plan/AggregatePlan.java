@@ -1,31 +1,26 @@
 package io.sluice.datanode.query.plan;
 
-import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.query.aggregate.AggregateFunction;
 import io.sluice.datanode.query.aggregate.AggregateFunctions;
 import io.sluice.datanode.query.aggregate.Aggregation;
 import io.sluice.datanode.query.aggregate.Attributes;
 import io.sluice.datanode.query.aggregate.CountTime;
+import io.sluice.datanode.query.aggregate.Percentile;
 import io.sluice.datanode.query.aggregate.SeparatePeriods;
 import io.sluice.datanode.query.expression.ColumnExpression;
-import io.sluice.datanode.query.expression.Constant;
-import io.sluice.datanode.query.expression.InputColumn;
 import io.sluice.datanode.query.operator.Grouping;
 import io.sluice.datanode.query.operator.Groups;
 import io.sluice.datanode.query.operator.RowsByNeighbours;
 import io.sluice.datanode.query.operator.RowsByTime;
 import io.sluice.datanode.query.operator.WholeGroup;
 import io.sluice.sql.expression.Expression;
-import io.sluice.sql.expression.ExpressionText;
 import io.sluice.sql.statement.GroupBy;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.read.series.Panes;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.tsfile.enums.TSDataType;
@@ -41,8 +36,7 @@ final class AggregatePlan implements RowSource {
   /** The inputs of the answer's aggregates, one for each series. */
   private final List<Input> inputs = new ArrayList<>();
 
-  private final List<TSDataType> types = new ArrayList<>();
-  private final Map<Expression, ColumnExpression> results = new HashMap<>();
+  private final AggregateResults results;
 
   /**
    * @param target index of the answer's aggregate
@@ -52,35 +46,21 @@ final class AggregatePlan implements RowSource {
   AggregatePlan(RowsWanted wanted, Scans scans, Lineages lineages) throws StatusException {
     this.wanted = wanted;
     this.scans = scans;
-    if (wanted.groups() instanceof GroupBy.Windows windows) {
-      RowsByTime.check(windows, wanted.timeBase().precision());
-    }
-    boolean grouped = wanted.groups() != null;
-    if (grouped) {
-      results.put(new Expression.Series(RowsWanted.END_TIME), new InputColumn(0, TSDataType.INT64));
-    }
     ExpressionCompiler arguments =
         source(wanted.calls().inputs().values().stream().flatMap(Set::stream)).compiler();
-    for (Map.Entry<Expression, Set<Expression.Call>> one : wanted.calls().inputs().entrySet()) {
-      Aggregation aggregation = null;
-      for (Expression.Call given : one.getValue()) {
-        Expression.Call call = CountTime.is(given) ? ofExistingSeries(given) : given;
-        Aggregation of = scans.has(call) ? aggregation(call, arguments) : null;
-        if (of != null) {
-          requireSame(aggregation, of, one.getKey());
-          aggregation = of;
-          inputs.add(new Input(types.size(), of, call));
-          lineages.add(given, of);
-        }
-      }
-      if (aggregation == null) {
-        results.put(one.getKey(), Constant.missing());
-        continue;
-      }
-      int place = types.size() + (grouped ? 1 : 0);
-      results.put(one.getKey(), new InputColumn(place, aggregation.type()));
-      types.add(aggregation.type());
-    }
+    this.results =
+        new AggregateResults(
+            wanted,
+            scans.userCalls(),
+            (given, target) -> {
+              Expression.Call call = CountTime.is(given) ? ofExistingSeries(given) : given;
+              Aggregation bound = scans.has(call) ? aggregation(call, arguments) : null;
+              if (bound != null) {
+                inputs.add(new Input(target, bound, call));
+                lineages.add(given, bound);
+              }
+              return bound;
+            });
   }
 
   /** With ALIGN BY DEVICE, a device may have only some of the measurements that are counted. */
@@ -91,24 +71,10 @@ final class AggregatePlan implements RowSource {
         : new Expression.Call(call.name(), existing, call.attributes());
   }
 
-  private static void requireSame(Aggregation before, Aggregation next, Expression shown)
-      throws StatusException {
-    if (before != null && before.type() != next.type()) {
-      throw new StatusException(
-          StatusCode.SEMANTIC_ERROR,
-          "%s combines series of different types: %s and %s"
-              .formatted(ExpressionText.of(shown), before.type(), next.type()));
-    }
-  }
-
   /** Binds a call to its types; null when an argument never has a value. */
   private Aggregation aggregation(Expression.Call call, ExpressionCompiler compiler)
       throws StatusException {
-    if (call.arguments().stream().anyMatch(AggregateCalls::in)) {
-      throw new StatusException(
-          StatusCode.SEMANTIC_ERROR,
-          "An aggregate cannot be an argument of another: " + ExpressionText.of(call));
-    }
+    AggregateResults.requireNotNested(call);
     List<TSDataType> types = new ArrayList<>();
     for (ColumnExpression argument : arguments(call, compiler)) {
       types.add(argument.type());
@@ -117,10 +83,12 @@ final class AggregatePlan implements RowSource {
       return null;
     }
     AggregateFunction builtIn = AggregateFunctions.named(call.name());
-    if (builtIn == null) {
-      return scans.userCalls().aggregation(call, types);
-    }
     Attributes attributes = Constants.attributes(call, wanted.timeBase());
+    if (builtIn == null) {
+      return wanted.context().functions().exists(call.name())
+          ? scans.userCalls().aggregation(call, types)
+          : Percentile.of(types, attributes, /* held= */ false, scans.userCalls().memory());
+    }
     if (!builtIn.coversTime()) {
       return builtIn.of(types, attributes);
     }
@@ -151,16 +119,7 @@ final class AggregatePlan implements RowSource {
   /** Compiles expressions over the aggregates. */
   @Override
   public ExpressionCompiler compiler() {
-    return new ExpressionCompiler(
-        expression -> {
-          if (expression instanceof Expression.Series && !results.containsKey(expression)) {
-            throw new StatusException(
-                StatusCode.SEMANTIC_ERROR,
-                "Raw data and aggregation hybrid query is not supported.");
-          }
-          return results.get(expression);
-        },
-        scans.userCalls());
+    return results.compiler();
   }
 
   @Override
@@ -224,7 +183,7 @@ final class AggregatePlan implements RowSource {
    */
   private RowBlocks whole(boolean summarized) throws StatusException {
     if (inputs.stream().anyMatch(input -> !Scans.reads(input.call()))) {
-      return new WholeGroup(types, wanted.times(), List.of(() -> part(inputs, false, 0)));
+      return new WholeGroup(results.types(), wanted.times(), List.of(() -> part(inputs, false, 0)));
     }
     List<WholeGroup.Part> parts = new ArrayList<>();
     List<Input> others = new ArrayList<>();
@@ -258,7 +217,7 @@ final class AggregatePlan implements RowSource {
       List<Input> some = others.subList(from, Math.min(others.size(), from + TOGETHER));
       parts.add(() -> part(some, false, 0));
     }
-    return new WholeGroup(types, wanted.times(), parts);
+    return new WholeGroup(results.types(), wanted.times(), parts);
   }
 
   private WholeGroup.Input part(List<Input> some, boolean descending, long limitRows)

@@ -24,12 +24,14 @@ final class CaseResults {
    *
    * @param results one for each condition, and then the result of ELSE
    * @param compiled the same results, bound to columns
+   * @param strict see {@link Choice}
    */
   static ColumnExpression combine(
       List<ColumnExpression> conditions,
       List<Expression> results,
       List<ColumnExpression> compiled,
-      TimeBase timeBase)
+      TimeBase timeBase,
+      boolean strict)
       throws StatusException {
     TSDataType temporal =
         compiled.stream()
@@ -44,13 +46,16 @@ final class CaseResults {
           ComparedConstants.temporal(temporal, results.get(i), compiled.get(i), timeBase));
       type = common(type, converted.get(i).type());
     }
-    // A condition may protect a CAST from values that it would reject.
-    boolean lazy =
-        calls(results, "cast"::equalsIgnoreCase)
-            && !calls(results, ScalarFunctions::needsOtherRows);
+
     return type == TSDataType.UNKNOWN
         ? Constant.missing()
-        : new Choice(type, conditions, converted, lazy);
+        : new Choice(type, conditions, converted, isLazy(results), strict);
+  }
+
+  /** A condition may protect a CAST from values that it would reject. */
+  static boolean isLazy(List<Expression> results) {
+    return calls(results, "cast"::equalsIgnoreCase)
+        && !calls(results, ScalarFunctions::needsOtherRows);
   }
 
   private static TSDataType common(TSDataType before, TSDataType next) throws StatusException {

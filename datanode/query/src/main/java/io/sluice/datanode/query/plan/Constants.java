@@ -179,7 +179,7 @@ public final class Constants {
         || argument instanceof Expression.Constant && position > 0 && position <= options;
   }
 
-  private static String text(Literal literal) {
+  static String text(Literal literal) {
     if (literal instanceof Literal.Bool bool) {
       return Boolean.toString(bool.value());
     } else if (literal instanceof Literal.Number number) {

@@ -81,6 +81,6 @@ record CoveredTimes(TimeSet periods, Expression rows) {
         StatusCode.SEMANTIC_ERROR,
         call.name()
             + " cannot tell which periods the WHERE clause excludes. Compare time only with constants."
-            + " For a daily shift, use windows, as in GROUP BY ([start, end), 8h, 1d).");
+            + " For hours of the day, add HOLD and use hour_of_day(time), or use windows of SHIFT.");
   }
 }

@@ -14,8 +14,10 @@ import io.sluice.datanode.query.expression.Not;
 import io.sluice.datanode.query.expression.Order;
 import io.sluice.datanode.query.expression.RowTime;
 import io.sluice.datanode.query.expression.TextMatch;
+import io.sluice.datanode.query.scalar.LocalTimeField;
 import io.sluice.datanode.query.scalar.ScalarFunction;
 import io.sluice.datanode.query.scalar.ScalarFunctions;
+import io.sluice.datanode.query.scalar.Total;
 import io.sluice.sql.expression.Comparison;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.expression.ExpressionText;
@@ -61,6 +63,8 @@ public final class ExpressionCompiler {
       return missing ? value : new Negative(requireNumber(negative.value(), value));
     } else if (expression instanceof Expression.Call call) {
       return scalar(call);
+    } else if (expression instanceof Expression.DefaultCall builtIn) {
+      return scalar(builtIn);
     } else if (expression instanceof Expression.Case choice) {
       return choice(choice.branches());
     }
@@ -80,6 +84,16 @@ public final class ExpressionCompiler {
     return missing
         ? Constant.missing()
         : function.of(arguments, Constants.attributes(call, timeBase));
+  }
+
+  private ColumnExpression scalar(Expression.DefaultCall given) throws StatusException {
+    Expression.Call call = DefaultFunction.withAttributes(given);
+    if (AggregateCalls.is(given)) {
+      throw ScalarFunctions.misplacedAggregate(call.name());
+    }
+    ScalarFunction function =
+        DefaultFunction.TOTAL.isCalledBy(given) ? Total::of : LocalTimeField::of;
+    return function.of(each(call.arguments()), Constants.attributes(call, timeBase));
   }
 
   private List<ColumnExpression> each(List<Expression> expressions) throws StatusException {
@@ -237,6 +251,7 @@ public final class ExpressionCompiler {
     boolean complete = branches.size() % 2 == 1;
     results.add(
         complete ? branches.get(branches.size() - 1) : new Expression.Constant(new Literal.Null()));
-    return CaseResults.combine(conditions, results, each(results), timeBase);
+    return CaseResults.combine(
+        conditions, results, each(results), timeBase, userCalls.context().held());
   }
 }

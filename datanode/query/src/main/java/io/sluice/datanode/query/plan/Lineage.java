@@ -18,12 +18,17 @@ public record Lineage(List<Term> terms, List<PathPattern> groups) {
    * One call of an aggregate function.
    *
    * @param series those of its arguments and of the WHERE clause
+   * @param recordsGaps whether these series only say when the others are unknown
    */
-  public record Term(Set<SeriesKey> series, List<Reach> reaches) {}
+  public record Term(Set<SeriesKey> series, List<Reach> reaches, boolean recordsGaps) {}
 
-  /** Returns all series without duplicates. */
+  /** Returns all series without duplicates, except for those that record gaps. */
   public List<SeriesKey> series() {
-    return terms.stream().flatMap(term -> term.series().stream()).distinct().toList();
+    return terms.stream()
+        .filter(term -> !term.recordsGaps())
+        .flatMap(term -> term.series().stream())
+        .distinct()
+        .toList();
   }
 
   /** Returns whether a result can contain the rows of several series. */

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 final class Lineages {
   private final RowsWanted wanted;
   private final Scans scans;
-  private final Map<Expression.Call, Aggregation> bound = new HashMap<>();
+  private final Map<Expression.Call, Supplier<Stream<Lineage.Term>>> bound = new HashMap<>();
 
   Lineages(RowsWanted wanted, Scans scans) {
     this.wanted = wanted;
@@ -28,7 +29,11 @@ final class Lineages {
 
   /** Registers a call whose series exist. */
   void add(Expression.Call call, Aggregation aggregation) {
-    bound.put(call, aggregation);
+    bound.put(call, () -> Stream.of(term(call, aggregation)));
+  }
+
+  void addHeld(Expression.Call call, HeldLineage lineage) {
+    bound.put(call, lineage::terms);
   }
 
   /** A column without aggregates, such as the end time, depends on all others. */
@@ -44,17 +49,18 @@ final class Lineages {
         shown.stream()
             .flatMap(call -> wanted.calls().inputs().get(call).stream())
             .filter(bound::containsKey)
-            .map(this::term)
+            .flatMap(call -> bound.get(call).get())
             .toList(),
         shown.stream().flatMap(this::groups).distinct().toList());
   }
 
-  private Lineage.Term term(Expression.Call call) {
+  private Lineage.Term term(Expression.Call call, Aggregation aggregation) {
     Stream<Reach> differences =
         flatten(call).flatMap(part -> scans.earlierRows(part).stream()).map(Reach::ofDifference);
     return new Lineage.Term(
         Stream.concat(keys(call), keys(wanted.where())).collect(Collectors.toSet()),
-        Stream.concat(bound.get(call).reach().stream(), differences).distinct().toList());
+        Stream.concat(aggregation.reach().stream(), differences).distinct().toList(),
+        /* recordsGaps= */ false);
   }
 
   /** GROUP BY LEVEL names a group by its pattern, and {@code count_time} combines whole devices. */

@@ -3,7 +3,6 @@ package io.sluice.datanode.query.plan;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.query.expression.Choice;
 import io.sluice.datanode.query.expression.ColumnExpression;
-import io.sluice.datanode.query.expression.Constant;
 import io.sluice.datanode.query.expression.IsMissing;
 import io.sluice.datanode.query.expression.Joined;
 import io.sluice.datanode.query.expression.Not;
@@ -37,12 +36,7 @@ final class OwnRows {
         Stream.concat(inputs(argument), Lineages.series(where)).distinct().toList()) {
       present.add(new Not(new IsMissing(compiler.compile(input))));
     }
-    boolean needsOtherRows = ArgumentLookup.needsOtherRows(argument);
-    return new Choice(
-        value.type(),
-        List.of(Joined.any(present)),
-        List.of(value, Constant.missing(value.type())),
-        /* lazy= */ needsOtherRows);
+    return Choice.when(Joined.any(present), value, ArgumentLookup.needsOtherRows(argument));
   }
 
   private static Stream<Expression> inputs(Expression expression) {

@@ -3,6 +3,8 @@ package io.sluice.datanode.query.plan;
 import io.sluice.common.time.TimeBase;
 import io.sluice.datanode.query.profile.Profile;
 import io.sluice.datanode.query.user.UserFunctions;
+import io.sluice.sql.statement.Hold;
+import io.sluice.storage.read.QueryMemory;
 
 /**
  * What all parts of one query share.
@@ -11,6 +13,16 @@ import io.sluice.datanode.query.user.UserFunctions;
  * @param profile measures the operators
  * @param continuous whether {@code diff} and similar functions start from the last row before the
  *     time range
+ * @param hold null unless the query has that clause
  */
 public record QueryContext(
-    TimeBase timeBase, UserFunctions functions, Profile profile, boolean continuous) {}
+    TimeBase timeBase,
+    UserFunctions functions,
+    Profile profile,
+    boolean continuous,
+    Hold hold,
+    QueryMemory.Share memory) {
+  public boolean held() {
+    return hold != null;
+  }
+}

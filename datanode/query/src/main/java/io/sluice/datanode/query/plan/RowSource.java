@@ -1,6 +1,7 @@
 package io.sluice.datanode.query.plan;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.datanode.query.expression.ColumnExpression;
 import io.sluice.sql.expression.Expression;
 import io.sluice.storage.read.RowBlocks;
 import java.util.List;
@@ -12,6 +13,11 @@ import java.util.List;
 interface RowSource {
   /** Compiles expressions over the rows' columns. */
   ExpressionCompiler compiler();
+
+  /** Compiles a column of the answer. */
+  default ColumnExpression answerColumn(Expression expression) throws StatusException {
+    return compiler().compile(expression);
+  }
 
   /**
    * @param descending only for rows of a scan; others are made in ascending order

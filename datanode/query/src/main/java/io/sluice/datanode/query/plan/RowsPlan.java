@@ -45,15 +45,23 @@ public final class RowsPlan {
     this.wanted = wanted;
     this.scans = new Scans(wanted, regions, series);
     this.lineages = new Lineages(wanted, scans);
-    this.source =
-        wanted.aggregated()
-            ? new AggregatePlan(wanted, scans, lineages)
-            : RowSource.of(wanted.columns(), scans);
-    ExpressionCompiler compiler = source.compiler();
+    this.source = source();
     for (Expression column : wanted.columns()) {
-      columns.add(compiler.compile(column));
+      columns.add(source.answerColumn(column));
     }
-    this.having = wanted.having() == null ? null : compiler.clause("HAVING", wanted.having());
+    this.having =
+        wanted.having() == null ? null : source.compiler().clause("HAVING", wanted.having());
+  }
+
+  private RowSource source() throws StatusException {
+    if (wanted.holding() != null) {
+      return wanted.aggregated()
+          ? new HeldAggregatePlan(wanted, scans, lineages)
+          : new HeldRowSource(wanted, scans);
+    }
+    return wanted.aggregated()
+        ? new AggregatePlan(wanted, scans, lineages)
+        : RowSource.of(wanted.columns(), scans);
   }
 
   /**

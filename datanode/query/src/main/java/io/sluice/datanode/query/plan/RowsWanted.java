@@ -16,6 +16,7 @@ import java.util.List;
  * @param having null for no condition
  * @param groupedBy expression by which consecutive rows are grouped; null for none
  * @param groups how rows are grouped; null when all rows are one group, or rows are not grouped
+ * @param holding null without HOLD. It replaces {@code where}.
  */
 public record RowsWanted(
     List<Expression> columns,
@@ -25,6 +26,7 @@ public record RowsWanted(
     Expression having,
     GroupBy.Rows groups,
     Expression groupedBy,
+    Holding holding,
     QueryContext context) {
   /** The name of the column with a group's last time, which SELECT may use. */
   public static final String END_TIME = "__endTime";

@@ -50,6 +50,11 @@ final class Scans {
     return regions.features().supports(Feature.STEP_STATISTICS);
   }
 
+  /** Only for a query with HOLD. */
+  HeldStates heldStates() {
+    return new HeldStates(regions, wanted.holding().gaps(), wanted.context().hold());
+  }
+
   Scan scan() {
     return new Scan();
   }

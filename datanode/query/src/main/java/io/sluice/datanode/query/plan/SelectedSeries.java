@@ -3,15 +3,20 @@ package io.sluice.datanode.query.plan;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.value.Quality;
 import io.sluice.datanode.request.SeriesRequest;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.storage.point.SeriesInfo;
+import io.sluice.storage.point.SeriesKey;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.tsfile.enums.TSDataType;
 
 /** The existing series that the paths of a statement stand for, over all regions. Immutable. */
 public final class SelectedSeries {
@@ -21,11 +26,23 @@ public final class SelectedSeries {
   private final ClusterRegions regions;
   private final List<PathPattern> asked;
   private final List<Found> all;
+
+  /** Null unless the values of these series are held. */
+  private final GapSeries gaps;
+
   private final Map<String, Found> byPath = new HashMap<>();
   private final Map<String, List<Found>> byDevice = new HashMap<>();
 
   /** A series and the region that holds it. */
-  public record Found(SeriesInfo series, String database, RegionAccess region) {}
+  public record Found(SeriesInfo series, String database, RegionAccess region) {
+    public SeriesKey key() {
+      return series.key();
+    }
+
+    public TSDataType type() {
+      return series.spec().type();
+    }
+  }
 
   /**
    * @param path of the series, with the alias if the pattern names that
@@ -40,7 +57,9 @@ public final class SelectedSeries {
     }
   }
 
-  private SelectedSeries(ClusterRegions regions, List<PathPattern> asked, List<Found> all) {
+  private SelectedSeries(
+      ClusterRegions regions, List<PathPattern> asked, List<Found> all, GapSeries gaps) {
+    this.gaps = gaps;
     this.regions = regions;
     this.asked = asked;
     this.all = all;
@@ -64,27 +83,85 @@ public final class SelectedSeries {
     boolean reorder =
         order == ColumnOrder.IOTDB && patterns.stream().anyMatch(PathPattern::hasWildcard);
     return new SelectedSeries(
-        regions, List.copyOf(patterns), reorder ? WildcardOrder.of(found) : found);
+        regions, List.copyOf(patterns), reorder ? WildcardOrder.of(found) : found, null);
+  }
+
+  /**
+   * Returns these series for a query with HOLD. A wildcard then matches the series that record gaps
+   * only if it has their {@code @}.
+   *
+   * @param unrestricted the same regions, regardless of the user's privileges
+   */
+  public SelectedSeries held(ClusterRegions unrestricted) throws StatusException {
+    List<PathPattern> naming = asked.stream().filter(SelectedSeries::namesGaps).toList();
+    List<Found> values =
+        all.stream()
+            .filter(one -> !recordsGaps(one) || naming.stream().anyMatch(one.series()::matchedBy))
+            .toList();
+    return new SelectedSeries(regions, asked, values, new GapSeries(unrestricted, values));
+  }
+
+  private static boolean namesGaps(PathPattern pattern) {
+    return pattern.lastNode().contains("@") || !pattern.isWildcard(pattern.nodes().size() - 1);
+  }
+
+  private static boolean recordsGaps(Found one) {
+    return Quality.isReserved(one.series().spec().measurement());
   }
 
   /** Every series that matches any of the patterns, once, ordered by key. */
   public static List<Found> matching(ClusterRegions regions, List<PathPattern> patterns)
       throws StatusException {
     regions.refreshForRead(patterns);
+    Map<String, List<PathPattern>> byDatabase = new LinkedHashMap<>();
+    regions.databasesOf(patterns).forEach(database -> byDatabase.put(database, patterns));
+    return inDatabases(regions, byDatabase);
+  }
+
+  /** The same with the patterns of each database. */
+  static List<Found> inDatabases(ClusterRegions regions, Map<String, List<PathPattern>> patterns)
+      throws StatusException {
     List<Asked> asked = new ArrayList<>();
-    for (String database : regions.databasesOf(patterns)) {
+    for (String database : patterns.keySet()) {
       regions.regions(database).forEach(region -> asked.add(new Asked(database, region)));
     }
     List<Found> found = new ArrayList<>();
-    SeriesRequest request = new SeriesRequest(patterns);
-    regions.each(asked, one -> one.found(request)).forEach(found::addAll);
+    regions
+        .each(asked, one -> one.found(new SeriesRequest(patterns.get(one.database()))))
+        .forEach(found::addAll);
     found.sort(Comparator.comparing(one -> one.series().key()));
     return found;
   }
 
   /** Returns a part of these series, which must be in the order of {@link #all}. */
   public SelectedSeries only(List<Found> part) {
-    return new SelectedSeries(regions, asked, part);
+    return new SelectedSeries(regions, asked, part, gaps);
+  }
+
+  /** Only for a query with HOLD. */
+  public GapSeries gaps() {
+    return gaps;
+  }
+
+  /** Returns some of these series, and those that record their gaps if their values are held. */
+  public List<Found> withGaps(List<Found> some) {
+    if (gaps == null) {
+      return some;
+    }
+    Map<SeriesKey, Found> read = new LinkedHashMap<>();
+    for (Found one : some) {
+      GapSeries.Of its = gaps.of(one);
+      read.putIfAbsent(one.key(), one);
+      Stream.concat(its.scanned(), its.sequence().stream())
+          .forEach(gap -> read.putIfAbsent(gap.key(), gap));
+    }
+    return List.copyOf(read.values());
+  }
+
+  /** Returns one of {@link #withGaps}, or null. An expression must not name it. */
+  public Found source(SeriesKey key) {
+    Found own = at(key.path());
+    return own == null && gaps != null ? gaps.at(key.path()) : own;
   }
 
   /** Where they are. */
@@ -117,7 +194,10 @@ public final class SelectedSeries {
                 && !pattern.nodes().get(fixed.size()).equals("**")
             ? byDevice.getOrDefault(String.join(".", fixed), List.of())
             : all;
-    return candidates.stream().filter(one -> one.series().matchedBy(pattern)).toList();
+    return candidates.stream()
+        .filter(one -> one.series().matchedBy(pattern))
+        .filter(one -> gaps == null || !recordsGaps(one) || namesGaps(pattern))
+        .toList();
   }
 
   /** The matches of all patterns, pattern by pattern; a series that several match is repeated. */

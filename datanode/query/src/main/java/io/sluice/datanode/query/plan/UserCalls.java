@@ -16,6 +16,7 @@ import io.sluice.datanode.query.user.UserMapping;
 import io.sluice.datanode.query.user.UserTransform;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.expression.ExpressionText;
+import io.sluice.storage.read.QueryMemory;
 import io.sluice.storage.read.RowBlocks;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,13 +27,27 @@ import org.apache.iotdb.udf.api.UDTF;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
 
-/** Starts the user-defined functions of one plan, and destroys them when its rows are closed. */
+/**
+ * Starts the user-defined functions of one plan. They and its memory are released when its rows are
+ * closed.
+ */
 public final class UserCalls {
   private final QueryContext context;
+  private final QueryMemory.Kept memory;
   private final List<UserCall> started = new ArrayList<>();
 
   public UserCalls(QueryContext context) {
     this.context = context;
+    this.memory = context.memory().kept();
+  }
+
+  QueryContext context() {
+    return context;
+  }
+
+  /** Returns the memory for the state of built-in aggregates. */
+  QueryMemory.Kept memory() {
+    return memory;
   }
 
   public static boolean isBuiltIn(String name) {
@@ -108,6 +123,7 @@ public final class UserCalls {
 
   /** Destroys the functions that have been started. */
   void destroy() {
+    memory.close();
     started.forEach(UserCall::destroy);
   }
 

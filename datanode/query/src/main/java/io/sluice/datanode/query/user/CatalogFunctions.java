@@ -28,4 +28,9 @@ public record CatalogFunctions(Supplier<Catalog> catalog, JarFolder jars, Window
     String className = all().get(name.toUpperCase(Locale.ROOT));
     return className != null && UDAF.class.isAssignableFrom(jars.type(className));
   }
+
+  @Override
+  public boolean exists(String name) {
+    return all().containsKey(name.toUpperCase(Locale.ROOT));
+  }
 }

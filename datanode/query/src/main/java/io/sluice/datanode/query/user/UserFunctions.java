@@ -27,6 +27,9 @@ public interface UserFunctions {
    */
   boolean isAggregate(String name) throws StatusException;
 
+  /** Returns whether a function of this name is registered, even if its class is missing. */
+  boolean exists(String name);
+
   /** The limit for rows in windows of all queries. */
   WindowRows windowRows();
 }

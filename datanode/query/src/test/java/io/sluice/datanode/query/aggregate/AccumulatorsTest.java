@@ -50,6 +50,8 @@ class AccumulatorsTest {
       types.add(name.equals("count_if") ? TSDataType.BOOLEAN : TSDataType.INT32);
       if (name.endsWith("_by")) {
         types.add(TSDataType.DOUBLE);
+      } else {
+        rows = new TsBlock(ROWS, rows.getTimeColumn(), rows.getColumn(0));
       }
       Aggregation aggregation = AggregateFunctions.named(name).of(types, NONE);
       Accumulator whole = aggregation.accumulators().get();

@@ -1,6 +1,6 @@
 package io.sluice.datanode.mqtt.sparkplug.core;
 
-import io.sluice.datanode.ingest.Quality;
+import io.sluice.common.value.Quality;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

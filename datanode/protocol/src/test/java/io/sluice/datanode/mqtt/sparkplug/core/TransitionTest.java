@@ -2,7 +2,7 @@ package io.sluice.datanode.mqtt.sparkplug.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.datanode.ingest.Quality;
+import io.sluice.common.value.Quality;
 import io.sluice.datanode.mqtt.sparkplug.core.EdgeNode.Status;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,0 +1,40 @@
+package io.sluice.common.value;
+
+/** The series that say whether values can be trusted. The numbers are those of Sparkplug. */
+public final class Quality {
+  /** The name of the series that says whether a source is connected. */
+  public static final String ONLINE = "@online";
+
+  /** The name of the series whose last point says how far a collector has come. */
+  public static final String SEQUENCE = "@sequence";
+
+  /** Follows the name of a series in the name of its qualities. */
+  public static final String SUFFIX = "@quality";
+
+  public static final int BAD = 0;
+  public static final int UNCERTAIN = 64;
+  public static final int GOOD = 192;
+  public static final int STALE = 500;
+
+  private Quality() {}
+
+  /** Returns the measurement that has the qualities of another. Both keep their backquotes. */
+  public static String measurementOf(String measurement) {
+    return measurement.endsWith("`")
+        ? measurement.substring(0, measurement.length() - 1) + SUFFIX + "`"
+        : measurement + SUFFIX;
+  }
+
+  /** Returns whether a measurement is one of these series. */
+  public static boolean isReserved(String measurement) {
+    return measurement.equals(ONLINE)
+        || measurement.equals(SEQUENCE)
+        || measurement.endsWith(SUFFIX)
+        || measurement.endsWith(SUFFIX + "`");
+  }
+
+  /** Returns whether a range of qualities includes one with which a value is unknown. */
+  public static boolean includesUnknown(double least, double greatest) {
+    return (least <= BAD && BAD <= greatest) || (least <= STALE && STALE <= greatest);
+  }
+}

@@ -1,0 +1,111 @@
+package io.sluice.datanode.query.held;
+
+import io.sluice.common.value.Quality;
+import io.sluice.sql.statement.Hold;
+import java.util.OptionalLong;
+import org.apache.tsfile.block.column.Column;
+
+/** The latest value of one series, and the time until which it is known. Not thread-safe. */
+public final class HeldValue {
+  private final long horizon;
+  private final long ticksMax;
+
+  /** One for each {@code @online} above the series. */
+  private final boolean[] offline;
+
+  private int offlineCount;
+
+  /** Null before the first point. */
+  private Column values;
+
+  private int row;
+  private long time;
+  private boolean bad;
+
+  /**
+   * Creates the state before the first point.
+   *
+   * @param horizon the last time about which anything is known
+   * @param ticksMax how long a value lasts at most, or {@link Hold#UNLIMITED}
+   * @param sources the number of {@code @online} series above the series
+   */
+  public HeldValue(long horizon, long ticksMax, int sources) {
+    this.horizon = horizon;
+    this.ticksMax = ticksMax;
+    this.offline = new boolean[sources];
+  }
+
+  /** Takes a point. The quality and the {@code @online} of the same timestamp must follow it. */
+  public void takeValue(long timestamp, Column column, int position) {
+    time = timestamp;
+    values = column;
+    row = position;
+    bad = false;
+  }
+
+  /** A good quality does not bring a value back, because only a new point says what it is. */
+  public void takeQuality(double quality) {
+    bad |= Quality.includesUnknown(quality, quality);
+  }
+
+  public void takeOnline(int source, boolean online) {
+    if (offline[source] == online) {
+      offline[source] = !online;
+      offlineCount += online ? -1 : 1;
+    }
+  }
+
+  /** Returns whether the value is known at a time, which must not precede any point so far. */
+  boolean isKnownAt(long timestamp) {
+    return isGood() && timestamp <= knownUntil();
+  }
+
+  /** Returns whether there is a value that no quality has ended. */
+  boolean isGood() {
+    return values != null && !bad;
+  }
+
+  /** Returns the last time at which a known value stays so if no further point arrives. */
+  long knownUntil() {
+    if (offlineCount > 0) {
+      return Math.min(horizon, time);
+    }
+    boolean expires = ticksMax != Hold.UNLIMITED && time <= Long.MAX_VALUE - ticksMax;
+    return expires ? Math.min(horizon, time + ticksMax - 1) : horizon;
+  }
+
+  /** Returns whether any new value would be known until a time. */
+  boolean holdsUntil(long timestamp) {
+    return offlineCount == 0 && ticksMax == Hold.UNLIMITED && timestamp <= horizon;
+  }
+
+  public long horizon() {
+    return horizon;
+  }
+
+  /** Returns the timestamp of the latest point. */
+  public OptionalLong time() {
+    return values == null ? OptionalLong.empty() : OptionalLong.of(time);
+  }
+
+  public boolean isOffline(int source) {
+    return offline[source];
+  }
+
+  /** Returns the column that has the value in its {@link #row}. */
+  Column column() {
+    return values;
+  }
+
+  int row() {
+    return row;
+  }
+
+  /** Copies the value, so that its block can be released. */
+  void detach() {
+    if (values != null && values.getPositionCount() > 1) {
+      values = values.getRegionCopy(row, 1);
+      row = 0;
+    }
+  }
+}

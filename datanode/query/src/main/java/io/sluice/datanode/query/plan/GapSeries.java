@@ -1,0 +1,122 @@
+package io.sluice.datanode.query.plan;
+
+import io.sluice.common.path.PathPattern;
+import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeRange;
+import io.sluice.common.value.Quality;
+import io.sluice.datanode.query.aggregate.PointLookup;
+import io.sluice.datanode.query.expression.Order;
+import io.sluice.datanode.routing.ClusterRegions;
+import io.sluice.storage.point.SeriesKey;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.tsfile.enums.TSDataType;
+
+/**
+ * The series that record when others are unknown. They are found regardless of the user's
+ * privileges, so that an answer does not depend on them. Thread-safe.
+ */
+public final class GapSeries {
+  private final ClusterRegions regions;
+  private final Map<String, SelectedSeries.Found> byPath = new HashMap<>();
+
+  /** The last timestamp of each {@code @sequence}, as of its first use by the query. */
+  private final Map<SeriesKey, Long> horizons = new ConcurrentHashMap<>();
+
+  /**
+   * The series that apply to one series.
+   *
+   * @param online from all levels above it
+   */
+  record Of(
+      Optional<SelectedSeries.Found> quality,
+      List<SelectedSeries.Found> online,
+      Optional<SelectedSeries.Found> sequence) {
+    /** Returns those that a scan reads together with the series. */
+    Stream<SelectedSeries.Found> scanned() {
+      return Stream.concat(quality.stream(), online.stream());
+    }
+  }
+
+  /** Finds them for some series, in regions that hide nothing. */
+  GapSeries(ClusterRegions regions, List<SelectedSeries.Found> series) throws StatusException {
+    this.regions = regions;
+    Map<String, Set<String>> byDatabase = new HashMap<>();
+    Set<String> devices = new HashSet<>();
+    for (SelectedSeries.Found one : series) {
+      Set<String> paths = byDatabase.computeIfAbsent(one.database(), first -> new HashSet<>());
+      paths.add(qualityPath(one));
+      if (devices.add(one.series().device())) {
+        above(one, Quality.ONLINE).forEach(paths::add);
+        above(one, Quality.SEQUENCE).forEach(paths::add);
+      }
+    }
+    Map<String, List<PathPattern>> patterns = new HashMap<>();
+    byDatabase.forEach(
+        (name, paths) -> patterns.put(name, paths.stream().map(PathPattern::parse).toList()));
+    for (SelectedSeries.Found one : SelectedSeries.inDatabases(regions, patterns)) {
+      byPath.put(one.series().key().path(), one);
+    }
+  }
+
+  private static String qualityPath(SelectedSeries.Found one) {
+    return one.series().device() + "." + Quality.measurementOf(one.series().spec().measurement());
+  }
+
+  /** Returns the paths of a measurement at the device of a series and above it, nearest first. */
+  private static Stream<String> above(SelectedSeries.Found one, String measurement) {
+    List<String> nodes = PathPattern.split(one.series().device());
+    return IntStream.iterate(nodes.size(), size -> size > 1, size -> size - 1)
+        .mapToObj(size -> String.join(".", nodes.subList(0, size)) + "." + measurement);
+  }
+
+  /** Returns one of these series, or null. */
+  SelectedSeries.Found at(String path) {
+    return byPath.get(path);
+  }
+
+  Of of(SelectedSeries.Found one) {
+    // Otherwise @online could never be seen as false.
+    boolean isOnline = one.series().spec().measurement().equals(Quality.ONLINE);
+    return new Of(
+        Optional.ofNullable(at(qualityPath(one))).filter(found -> Order.numeric(found.type())),
+        existing(isOnline ? Stream.empty() : above(one, Quality.ONLINE))
+            .filter(found -> found.type() == TSDataType.BOOLEAN)
+            .toList(),
+        existing(above(one, Quality.SEQUENCE)).findFirst());
+  }
+
+  private Stream<SelectedSeries.Found> existing(Stream<String> paths) {
+    return paths.map(byPath::get).filter(Objects::nonNull);
+  }
+
+  /**
+   * Reads how far the collectors of some series have come. This must precede the reading of their
+   * values, so that these are complete up to that time.
+   */
+  void readHorizons(List<Of> series) throws StatusException {
+    List<SelectedSeries.Found> unread =
+        series.stream()
+            .flatMap(one -> one.sequence().stream())
+            .filter(one -> !horizons.containsKey(one.key()))
+            .toList();
+    Map<SeriesKey, PointLookup.Row> latest = LatestPoints.of(regions, unread, TimeRange.ALL);
+    for (SelectedSeries.Found one : unread) {
+      PointLookup.Row last = latest.get(one.key());
+      horizons.putIfAbsent(one.key(), last == null ? Long.MAX_VALUE : last.time());
+    }
+  }
+
+  /** Returns the last time of which the collector of a series knows. */
+  long horizonOf(Of series) {
+    return series.sequence().map(one -> horizons.get(one.key())).orElse(Long.MAX_VALUE);
+  }
+}
