@@ -27,6 +27,9 @@ import org.slf4j.LoggerFactory;
 public final class SparkplugHost {
   private static final Logger LOG = LoggerFactory.getLogger(SparkplugHost.class);
 
+  /** The time in which a broker delivers the messages that it has kept for the host. */
+  private static final long BACKLOG_MS = 5 * 60_000;
+
   private final SparkplugReader reader;
   private final SparkplugJournal journal;
   private final MetricTimes times;
@@ -40,6 +43,7 @@ public final class SparkplugHost {
   private final RebirthSchedule schedule = new RebirthSchedule();
 
   private long heapBytes;
+  private long connectedAtMs;
 
   /**
    * Reads the state that an earlier process has left in a directory.
@@ -67,6 +71,7 @@ public final class SparkplugHost {
 
   /** Must precede the messages of each connection. Blocks. */
   public synchronized void connected(boolean sessionPresent) {
+    connectedAtMs = clock.nowMs();
     try {
       journal.reconnected(sessionPresent, clock.nowMs());
     } catch (IOException e) {
@@ -171,7 +176,12 @@ public final class SparkplugHost {
                 : reader.read(
                     delivery,
                     rules.get(),
-                    new SparkplugReader.Known(this::node, draft, full, clock.nowMs()),
+                    new SparkplugReader.Known(
+                        this::node,
+                        draft,
+                        full,
+                        clock.nowMs(),
+                        clock.nowMs() - connectedAtMs < BACKLOG_MS),
                     memory);
         String id = effect.edgeNode();
         boolean known = id != null && (pending.containsKey(id) || journal.nodes().containsKey(id));

@@ -1,6 +1,7 @@
 package io.sluice.datanode.mqtt.sparkplug;
 
 import io.sluice.common.file.DurableFiles;
+import io.sluice.datanode.mqtt.sparkplug.core.Absence;
 import io.sluice.datanode.mqtt.sparkplug.core.EdgeNode;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -13,9 +14,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.zip.CRC32C;
@@ -75,6 +78,10 @@ final class SparkplugJournal {
   void reconnected(boolean sessionPresent, long nowMs) throws IOException {
     Map<String, EdgeNode> before = new HashMap<>(nodes);
     nodes.replaceAll((id, node) -> node.reconnected(sessionPresent && !outdated, nowMs));
+    if (outdated) {
+      // A gap from the time of a backup would hide the values that a pipe has delivered since.
+      nodes.replaceAll((id, node) -> node.heard(Absence.NEVER));
+    }
     boolean changed =
         outdated
             || nodes.keySet().stream()
@@ -159,6 +166,9 @@ final class SparkplugJournal {
       out.writeShort(message.getKey());
       out.writeLong(message.getValue());
     }
+    for (String id : new TreeSet<>(changed.keySet())) {
+      out.writeLong(changed.get(id).heardAt());
+    }
     byte[] entry = bytes.toByteArray();
     int length = entry.length - RECORD_HEADER_BYTES;
     ByteBuffer.wrap(entry).putInt(length).putInt(checksum(entry, RECORD_HEADER_BYTES, length));
@@ -189,12 +199,18 @@ final class SparkplugJournal {
   }
 
   private void apply(DataInputStream in, long nowMs) throws IOException {
+    List<String> changed = new ArrayList<>();
     for (int i = in.readInt(); i > 0; i--) {
       String id = in.readUTF();
+      changed.add(id);
       nodes.put(id, EdgeNodeCodec.read(in, nodes.getOrDefault(id, EdgeNode.UNKNOWN), nowMs));
     }
     for (int i = in.readInt(); i > 0; i--) {
       remember(in.readUnsignedShort(), in.readLong());
+    }
+    // The records of version 0.5.0 end here.
+    for (String id : in.available() > 0 ? changed : List.<String>of()) {
+      nodes.put(id, nodes.get(id).heard(in.readLong()));
     }
   }
 

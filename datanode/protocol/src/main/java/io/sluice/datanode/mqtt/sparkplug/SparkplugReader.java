@@ -10,6 +10,7 @@ import io.sluice.datanode.mqtt.payload.Payload;
 import io.sluice.datanode.mqtt.payload.PayloadParser;
 import io.sluice.datanode.mqtt.rule.Rule;
 import io.sluice.datanode.mqtt.rule.Rules;
+import io.sluice.datanode.mqtt.sparkplug.core.Absence;
 import io.sluice.datanode.mqtt.sparkplug.core.EdgeNode;
 import io.sluice.datanode.mqtt.sparkplug.core.Metric;
 import io.sluice.datanode.mqtt.sparkplug.core.Reordering;
@@ -75,9 +76,17 @@ public final class SparkplugReader {
     String reserve(long bytes) throws StatusException;
   }
 
-  /** The state in which a message is read. */
+  /**
+   * The state in which a message is read.
+   *
+   * @param justConnected whether the broker may still be delivering the messages that it has kept
+   */
   record Known(
-      Function<String, EdgeNode> nodes, MetricTimes.Draft times, boolean full, long nowMs) {}
+      Function<String, EdgeNode> nodes,
+      MetricTimes.Draft times,
+      boolean full,
+      long nowMs,
+      boolean justConnected) {}
 
   /**
    * Creates a reader that takes the prefix of its paths and the unit of timestamps from a parser.
@@ -100,7 +109,12 @@ public final class SparkplugReader {
       return read(
               delivery,
               rules,
-              new Known(id -> EdgeNode.UNKNOWN, new MetricTimes(0).draft(), holdNothing, 0),
+              new Known(
+                  id -> EdgeNode.UNKNOWN,
+                  new MetricTimes(0).draft(),
+                  holdNothing,
+                  0,
+                  /* justConnected= */ false),
               bytes -> null)
           .payload();
     } catch (StatusException e) {
@@ -143,8 +157,10 @@ public final class SparkplugReader {
             known.full(),
             known.nowMs(),
             () -> arrival.applyAsLong(id));
+    var absence = new Absence(paths.precision(), known.justConnected(), circumstances.arrival());
     if (delivery.payload() == null) {
-      Transition.Result result = Transition.ofSilence(node, circumstances);
+      Transition.Result result =
+          absence.apply(node, null, Transition.ofSilence(node, circumstances));
       return new Effect(id, result.node(), rows(id, rule, result, Set.of()), result.notice(), 0);
     }
     Set<String> notices = new HashSet<>();
@@ -158,7 +174,8 @@ public final class SparkplugReader {
       if (ignored) {
         payload = new SparkplugPayload(payload.timeMs(), payload.seq(), List.of(), null);
       }
-      result = Reordering.apply(node, new Reordering.Received(topic, payload, circumstances));
+      var message = new Reordering.Received(topic, payload, circumstances);
+      result = absence.apply(node, message, Reordering.apply(node, message));
     } catch (MalformedPayloadException e) {
       result = Transition.ofUnreadable(node, topic, e.getMessage(), circumstances);
     }

@@ -54,6 +54,7 @@ class SparkplugHostTest {
   @TempDir Path directory;
   private final List<String> points = new ArrayList<>();
   private final List<String> qualities = new ArrayList<>();
+  private final List<String> online = new ArrayList<>();
   private Rules rules = Rules.NONE;
   private SparkplugHost host;
   private String problem;
@@ -61,6 +62,8 @@ class SparkplugHostTest {
   private int packetId;
   private TimePrecision precision = TimePrecision.MILLISECOND;
   private long timeMs = 1_000;
+  private long arrival = 99;
+  private long nowMs;
 
   /** A message as the broker has it. */
   @SuppressWarnings("ArrayRecordComponent") // Compared by identity.
@@ -77,7 +80,7 @@ class SparkplugHostTest {
         new PayloadParser(PayloadParser.Format.AUTO, "root", false, ZoneOffset.UTC, lines);
     host =
         new SparkplugHost(
-            new SparkplugReader(parser, BYTES_MAX), directory, () -> rules, () -> 0, 1 << 20);
+            new SparkplugReader(parser, BYTES_MAX), directory, () -> rules, () -> nowMs, 1 << 20);
     host.connected(sessionPresent);
   }
 
@@ -102,7 +105,7 @@ class SparkplugHostTest {
           batch
               .read(
                   new SparkplugReader.Delivery(
-                      topic, ByteBuffer.wrap(packet.bytes()), null, packet.id() > 0, id -> 99),
+                      topic, ByteBuffer.wrap(packet.bytes()), null, packet.id() > 0, id -> arrival),
                   packet.id(),
                   Arrays.hashCode(packet.bytes()),
                   bytes -> null)
@@ -118,7 +121,9 @@ class SparkplugHostTest {
       String series = (row.device() + "." + row.measurements().get(i)).replace("root.g.n.", "");
       if (series.endsWith("@quality")) {
         qualities.add(series + " " + row.time() + " " + row.values().get(i));
-      } else if (!series.endsWith("@online")) {
+      } else if (series.endsWith("@online")) {
+        online.add(row.time() + "=" + row.values().get(i));
+      } else {
         points.add(
             series + " " + row.time() + " " + row.types().get(i) + " " + row.values().get(i));
       }
@@ -311,17 +316,67 @@ class SparkplugHostTest {
 
     assertThat(HexFormat.of().formatHex(bytes))
         .isEqualTo(
-            "5350424a01000000088c28b28a0000000000000000000000526a4b57c0000000010003672f6e0000"
+            "5350424a01000000088c28b28a00000000000000000000005ae8b44101000000010003672f6e0000"
                 + "0000ffffffffffffffff010000000100000000000100000000000100000000000000010001740000"
-                + "00010001740000000a00000000000000000000000100010000000006a1dc4c000000632da33d3800"
-                + "0000010003672f6e01000500ffffffffffffffff0100000000000000000000000000000001000000"
-                + "000000000003e80200000000000000010000000000000000000000000003e8000000c00440000000"
-                + "00000000000000010002000000004011abdc");
+                + "00010001740000000a00000000000000000000000100010000000006a1dc4c000000000000006300"
+                + "00006b937eea3b000000010003672f6e01000500ffffffffffffffff010000000000000000000000"
+                + "0000000001000000000000000003e80200000000000000010000000000000000000000000003e800"
+                + "0000c0044000000000000000000000010002000000004011abdc00000000000003e8");
     for (int length = 0; length <= bytes.length; length++) {
       Files.write(file, Arrays.copyOf(bytes, length));
       restart(true);
       assertThat(host.heldValues()).isEqualTo(length == bytes.length ? 1 : 0);
     }
+  }
+
+  @Test
+  void readsAJournalOfVersion050() throws Exception {
+    Files.write(
+        directory.resolve("sparkplug"),
+        HexFormat.of()
+            .parseHex(
+                "5350424a01000000088c28b28a0000000000000000000000526a4b57c0000000010003672f6e0000"
+                    + "0000ffffffffffffffff010000000100000000000100000000000100000000000000010001740000"
+                    + "00010001740000000a00000000000000000000000100010000000006a1dc4c000000632da33d3800"
+                    + "0000010003672f6e01000500ffffffffffffffff0100000000000000000000000000000001000000"
+                    + "000000000003e80200000000000000010000000000000000000000000003e8000000c00440000000"
+                    + "00000000000000010002000000004011abdc"));
+    restart(true);
+    packetId = 2;
+    arrival = 1_000_000;
+    receive("NBIRTH", 0, aliases(List.of("t")));
+
+    assertThat(points).containsExactly("t 1000 DOUBLE 2.0");
+    assertThat(online).containsExactly("1000000=true");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "lost, NDATA, 2, 100000, 1001=false 100000=true",
+    "lost, NBIRTH, 0, 100000, 1001=false 100000=true",
+    "lost, NDATA, 9, 50000, ''",
+    "kept, NDATA, 2, 100000, ''",
+    "kept, NBIRTH, 0, 100000, 100000=true",
+    "kept, NDATA, 9, 100000, 1001=false 100000=true",
+    "kept, NDEATH, 0, 100000, 1001=false 100000=false",
+    "kept long ago, NDEATH, 0, 100000, 100000=false",
+    "restored, NBIRTH, 0, 100000, 100000=true"
+  })
+  void theTimeOfLostMessagesIsOffline(String session, String type, int seq, long time, String marks)
+      throws Exception {
+    receive("NBIRTH", 0, aliases(List.of("t")));
+    receive("NDATA", 1, value(1, 1));
+    online.clear();
+    if (session.equals("restored")) {
+      Files.delete(directory.resolve("sparkplug.current"));
+    }
+    restart(!session.equals("lost"));
+    nowMs = session.equals("kept long ago") ? 3_600_000 : 0;
+    arrival = time;
+    timeMs = time;
+    receive(type, seq);
+
+    assertThat(String.join(" ", online)).isEqualTo(marks);
   }
 
   @Test

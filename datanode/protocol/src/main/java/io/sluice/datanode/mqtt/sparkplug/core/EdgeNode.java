@@ -13,6 +13,8 @@ import java.util.Set;
  * @param births the last known birth of each device
  * @param held the values that wait for a birth, oldest first
  * @param recent is not saved, like {@code gap}
+ * @param heardAt the timestamp of the latest message or of the latest point of the node's
+ *     {@code @online}; or {@link Absence#NEVER}
  */
 public record EdgeNode(
     Position position,
@@ -20,7 +22,8 @@ public record EdgeNode(
     Map<String, Birth> births,
     List<Held> held,
     Recent recent,
-    Optional<Reordering.Gap> gap) {
+    Optional<Reordering.Gap> gap,
+    long heardAt) {
   /** An edge node of which no message has been received. */
   public static final EdgeNode UNKNOWN =
       new EdgeNode(new Position(Status.DEAD, -1, 0, -1, false), Set.of(), Map.of(), List.of());
@@ -36,7 +39,8 @@ public record EdgeNode(
         births,
         held,
         new Recent(Presence.UNKNOWN, confirmed, -1, Optional.empty()),
-        Optional.empty());
+        Optional.empty(),
+        Absence.NEVER);
   }
 
   /**
@@ -129,11 +133,17 @@ public record EdgeNode(
         births,
         held,
         recent.with(presence, node.recent.unbroken()),
-        Optional.empty());
+        Optional.empty(),
+        heardAt);
   }
 
   EdgeNode with(Optional<Reordering.Gap> other) {
-    return new EdgeNode(position, confirmed, births, held, recent, other);
+    return new EdgeNode(position, confirmed, births, held, recent, other, heardAt);
+  }
+
+  /** Returns this state with another {@link #heardAt}. */
+  public EdgeNode heard(long time) {
+    return new EdgeNode(position, confirmed, births, held, recent, gap, time);
   }
 
   /** Returns whether time alone can lead to a rebirth request or a change of the state. */
@@ -170,7 +180,8 @@ public record EdgeNode(
         births,
         held,
         recent.with(recent.presence(), Set.of()),
-        Optional.empty());
+        Optional.empty(),
+        heardAt);
   }
 
   /** Returns an estimate of the heap that the state occupies. */

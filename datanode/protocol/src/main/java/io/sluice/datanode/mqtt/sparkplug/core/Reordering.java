@@ -33,7 +33,7 @@ public final class Reordering {
       return Math.floorMod(payload.seq() - seq, Transition.SEQ_COUNT);
     }
 
-    private boolean isOfNode(SparkplugTopic.Kind kind) {
+    boolean isOfNode(SparkplugTopic.Kind kind) {
       return topic.kind() == kind && topic.device().isEmpty();
     }
   }

@@ -31,6 +31,7 @@ public final class Transition {
   private final String device;
   private final Circumstances circumstances;
   private final Position before;
+  private final long heardAt;
 
   /** Whether the missing messages may still arrive. */
   private final boolean early;
@@ -84,6 +85,7 @@ public final class Transition {
     births = node.births();
     held = node.held();
     before = node.position();
+    heardAt = node.heardAt();
     presence = node.recent().presence();
     unbroken = node.recent().unbroken();
     formerBdSeq = node.recent().formerBdSeq();
@@ -160,7 +162,8 @@ public final class Transition {
             births,
             held,
             new EdgeNode.Recent(presence, unbroken, formerBdSeq, death),
-            Optional.empty()));
+            Optional.empty(),
+            heardAt));
   }
 
   private void distrust() {
