@@ -31,6 +31,7 @@ final class AgedQueries {
   /** The minimum, the maximum and the average of each window, computed from the raw points. */
   private final DoubleSummaryStatistics chart = new DoubleSummaryStatistics();
 
+  private double sumOfPoints;
   private float lastCharted;
 
   private record Samples(List<Double> own, List<Double> peer) {}
@@ -59,6 +60,7 @@ final class AgedQueries {
       servers.http().query("SELECT LAST * FROM " + AgedCloud.WARM_UP_DEVICE);
       measureLatestValues();
       measureCharts();
+      measureHeldDays();
     }
     results.forEach((title, samples) -> table.add(title, samples.own(), samples.peer()));
   }
@@ -98,6 +100,7 @@ final class AgedQueries {
       chart.accept(window.getMin());
       chart.accept(window.getMax());
       chart.accept(window.getAverage());
+      sumOfPoints += window.getSum();
       if (servers.peer().isPresent()) {
         servers.peer().get().write("s0", "d0", Arrays.copyOf(timesMs, values.size()), values);
       }
@@ -129,6 +132,25 @@ final class AgedQueries {
     samples(all + ", cold, MB read").own().add(cost.readMb());
     samples(all + ", cold, CPU s").own().add(cost.cpuSeconds());
     samples(all + ", repeated, CPU s").own().add(costOf(query, 1, count, sum).cpuSeconds());
+  }
+
+  private void measureHeldDays() throws Exception {
+    String title = "Daily integrals with `HOLD` for %s sites".formatted(cloud.sites());
+    String query =
+        "SELECT time_integral(%s, 'unit'='1d') FROM %s HOLD GROUP BY ([%s, %s), 1d)"
+            .formatted(
+                AgedCloud.CHARTED_MEASUREMENT,
+                chartedDevice("*"),
+                cloud.chartStartMs(),
+                cloud.chartStartMs() + TimeUnit.DAYS.toMillis(cloud.chartedDays()));
+    Cost cost =
+        costOf(
+            query,
+            1,
+            (long) cloud.sites() * cloud.chartedDays(),
+            cloud.sites() * sumOfPoints / (double) TimeUnit.DAYS.toSeconds(1));
+    samples(title + ", MB read").own().add(cost.readMb());
+    samples(title + ", CPU s").own().add(cost.cpuSeconds());
   }
 
   /** Reads the last site, so that the first stays cold for its chart. */

@@ -24,6 +24,7 @@ import picocli.CommandLine;
         "Measures queries over Thrift, and then the charts of a fleet over HTTP, beside victoria-metrics if that is installed.")
 final class QueryBench implements Callable<Integer> {
   static final String FLAG = "--queries";
+  private static final int YEAR_DAYS = 365;
 
   private static final String FILLED =
       "its database " + Workload.DATABASE + " is replaced unless it has as many points";
@@ -85,7 +86,7 @@ final class QueryBench implements Callable<Integer> {
       names = "--sites",
       defaultValue = "50",
       description =
-          "databases for the charts of a fleet, 0 for no charts; default ${DEFAULT-VALUE}")
+          "databases for the charts and the running hours of a fleet, 0 for neither; default ${DEFAULT-VALUE}")
   private int sites;
 
   @CommandLine.Option(
@@ -104,12 +105,17 @@ final class QueryBench implements Callable<Integer> {
       measure(workload, at);
       return 0;
     }
-    if (!chosen(workload).isEmpty()) {
+    if (!chosen(workload).isEmpty() || !chosenHeld(workload).isEmpty()) {
       measureNewCluster(workload);
     }
     if (sites > 0) {
       var fleet = new ChartFleet(sites, hours, System.currentTimeMillis());
       new ChartBench(fleet, this::isChosen, warmUps, runs)
+          .run(LocalNode.Launcher.withDefaultMemory())
+          .forEach(System.out::println);
+    }
+    if (sites > 0 && isChosen(RunningHoursBench.NAME)) {
+      new RunningHoursBench(sites, YEAR_DAYS, warmUps, runs)
           .run(LocalNode.Launcher.withDefaultMemory())
           .forEach(System.out::println);
     }
@@ -123,7 +129,9 @@ final class QueryBench implements Callable<Integer> {
           "--runs and --hours must be at least 1, and --sites and --warm-ups at least 0.");
     }
     List<String> known = new ArrayList<>(QueryKinds.of(workload).keySet());
+    HeldKinds.of(workload).forEach(kind -> known.add(kind.name()));
     if (at == null && sites > 0) {
+      known.add(RunningHoursBench.NAME);
       new ChartFleet(1, 1, 0).charts().forEach(chart -> known.add(chart.name()));
     }
     if (!known.containsAll(kinds)) {
@@ -140,6 +148,10 @@ final class QueryBench implements Callable<Integer> {
     Map<String, String> chosen = QueryKinds.of(workload);
     chosen.keySet().removeIf(kind -> !isChosen(kind));
     return chosen;
+  }
+
+  private List<HeldKinds.Kind> chosenHeld(Workload workload) {
+    return HeldKinds.of(workload).stream().filter(kind -> isChosen(kind.name())).toList();
   }
 
   private void measureNewCluster(Workload workload) throws Exception {
@@ -167,7 +179,10 @@ final class QueryBench implements Callable<Integer> {
         int port = Integer.parseInt(address.substring(colon + 1));
         servers.add(filled(workload, address.substring(0, colon), port));
       }
-      measure(workload, servers);
+      if (!chosen(workload).isEmpty()) {
+        measure(workload, servers);
+      }
+      measureHeld(workload, servers.get(0));
     } finally {
       for (BenchClient server : servers) {
         server.close();
@@ -213,6 +228,16 @@ final class QueryBench implements Callable<Integer> {
         line = line(kind.getKey(), kind.getValue(), servers.subList(0, 1));
       }
       System.out.println(line);
+    }
+  }
+
+  private void measureHeld(Workload workload, BenchClient sluice) throws Exception {
+    List<HeldKinds.Kind> chosen = chosenHeld(workload);
+    if (!chosen.isEmpty()) {
+      System.out.println(HeldKinds.heading("the same points", runs));
+    }
+    for (HeldKinds.Kind kind : chosen) {
+      System.out.println(kind.measure(sluice, warmUps, runs));
     }
   }
 
