@@ -17,7 +17,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Continuous queries with HOLD, on real regions of two nodes. */
 @Tag("queries")
-@Tag("essential")
 @Execution(ExecutionMode.CONCURRENT)
 class HeldSummariesTest {
   private static final String HOURS =

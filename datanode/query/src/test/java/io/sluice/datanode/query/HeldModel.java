@@ -348,7 +348,7 @@ public final class HeldModel {
   }
 
   private static boolean isClose(Object seen, Object right) {
-    return seen instanceof Number one && right instanceof Number other
+    return (seen instanceof Number one && right instanceof Number other)
         ? Math.abs(one.doubleValue() - other.doubleValue())
             <= 1e-9 * Math.max(1, Math.abs(other.doubleValue()))
         : Objects.equals(seen, right);

@@ -142,6 +142,7 @@ public final class WindowBatch {
   }
 
   /** The rows between two borders. */
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
   private record Pane(long last, Accumulator[] group) {}
 
   /** Aggregates rows that arrive in ascending order of time. */
