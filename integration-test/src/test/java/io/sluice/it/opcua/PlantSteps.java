@@ -24,6 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 /** A cloud and a joined edge, to which each test connects a PLC as the manual describes. */
 abstract class PlantSteps {
   private static final String PASSWORD = "edge-password";
+  private static final String REPEAT = "repeat = 1h\n";
   private static final String EXCLUSION = "nodes = !Objects/Press/Curve";
 
   private final FreePorts ports = new FreePorts();
@@ -94,7 +95,9 @@ abstract class PlantSteps {
    */
   String collect() throws Exception {
     String output = browse();
-    String section = output.substring(output.indexOf("[" + name + "]"));
+    assertThat(output).contains(REPEAT);
+    // The points of a test must not depend on whether it runs at a full hour.
+    String section = output.substring(output.indexOf("[" + name + "]")).replace(REPEAT, "");
     assertThat(section).contains(EXCLUSION);
     configure(section.replace(EXCLUSION, ""));
     awaitStatus("State", "RUNNING");
