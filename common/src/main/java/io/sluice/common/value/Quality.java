@@ -1,5 +1,10 @@
 package io.sluice.common.value;
 
+import io.sluice.common.path.PathPattern;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
 /** The series that say whether values can be trusted. The numbers are those of Sparkplug. */
 public final class Quality {
   /** The name of the series that says whether a source is connected. */
@@ -31,6 +36,18 @@ public final class Quality {
         || measurement.equals(SEQUENCE)
         || measurement.endsWith(SUFFIX)
         || measurement.endsWith(SUFFIX + "`");
+  }
+
+  /** Returns the paths of a measurement at a device and at each level above it, nearest first. */
+  public static Stream<String> pathsAbove(String device, String measurement) {
+    List<String> nodes = PathPattern.split(device);
+    return IntStream.iterate(nodes.size(), size -> size > 1, size -> size - 1)
+        .mapToObj(size -> String.join(".", nodes.subList(0, size)) + "." + measurement);
+  }
+
+  /** Returns whether a value is unknown with a quality. */
+  public static boolean isUnknown(double quality) {
+    return includesUnknown(quality, quality);
   }
 
   /** Returns whether a range of qualities includes one with which a value is unknown. */

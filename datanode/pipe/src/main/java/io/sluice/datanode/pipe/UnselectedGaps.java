@@ -1,14 +1,11 @@
 package io.sluice.datanode.pipe;
 
-import io.sluice.common.path.PathPattern;
 import io.sluice.common.path.PatternSet;
 import io.sluice.common.value.Quality;
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * Finds a series that a pipe sends without the series that record its gaps. At the receiver, its
@@ -17,8 +14,8 @@ import java.util.stream.IntStream;
 final class UnselectedGaps {
   private final PatternSet selected;
 
-  /** The devices whose {@code @online} is not selected. */
-  private final Set<String> sources;
+  /** The paths of the {@code @online} series that are not selected. */
+  private final Set<String> unselected;
 
   /** The paths of a selected series and of one that should be selected with it. */
   record Omission(String series, String omitted) {}
@@ -26,14 +23,19 @@ final class UnselectedGaps {
   /** Creates a search, given the devices that have an {@code @online}. */
   UnselectedGaps(PatternSet selected, Collection<String> sources) {
     this.selected = selected;
-    this.sources =
+    this.unselected =
         sources.stream()
-            .filter(device -> !selected.matches(device + "." + Quality.ONLINE))
+            .map(device -> device + "." + Quality.ONLINE)
+            .filter(path -> !selected.matches(path))
             .collect(Collectors.toSet());
   }
 
   Optional<Omission> in(String device, Set<String> measurements) {
-    Optional<String> online = onlineAbove(device);
+    // The outermost one concerns the most series.
+    Optional<String> online =
+        Quality.pathsAbove(device, Quality.ONLINE)
+            .filter(unselected::contains)
+            .reduce((inner, outer) -> outer);
     for (String measurement : measurements) {
       String quality = Quality.measurementOf(measurement);
       String path = device + "." + measurement;
@@ -50,14 +52,5 @@ final class UnselectedGaps {
       }
     }
     return Optional.empty();
-  }
-
-  private Optional<String> onlineAbove(String device) {
-    List<String> nodes = PathPattern.split(device);
-    return IntStream.rangeClosed(2, nodes.size())
-        .mapToObj(size -> String.join(".", nodes.subList(0, size)))
-        .filter(sources::contains)
-        .map(source -> source + "." + Quality.ONLINE)
-        .findFirst();
   }
 }

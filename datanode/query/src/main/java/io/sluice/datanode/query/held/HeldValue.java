@@ -45,7 +45,7 @@ public final class HeldValue {
 
   /** A good quality does not bring a value back, because only a new point says what it is. */
   public void takeQuality(double quality) {
-    bad |= Quality.includesUnknown(quality, quality);
+    bad |= Quality.isUnknown(quality);
   }
 
   public void takeOnline(int source, boolean online) {

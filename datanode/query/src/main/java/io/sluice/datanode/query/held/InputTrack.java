@@ -79,8 +79,7 @@ final class InputTrack {
 
   private boolean beginsGap(Column quality, Column[] online) {
     for (int row = 0; quality != null && row < times.length; row++) {
-      if (!quality.isNull(row)
-          && Quality.includesUnknown(quality.getDouble(row), quality.getDouble(row))) {
+      if (!quality.isNull(row) && Quality.isUnknown(quality.getDouble(row))) {
         return true;
       }
     }

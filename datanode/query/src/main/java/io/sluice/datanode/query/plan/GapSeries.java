@@ -16,7 +16,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.tsfile.enums.TSDataType;
 
@@ -55,8 +54,8 @@ public final class GapSeries {
       Set<String> paths = byDatabase.computeIfAbsent(one.database(), first -> new HashSet<>());
       paths.add(qualityPath(one));
       if (devices.add(one.series().device())) {
-        above(one, Quality.ONLINE).forEach(paths::add);
-        above(one, Quality.SEQUENCE).forEach(paths::add);
+        Quality.pathsAbove(one.series().device(), Quality.ONLINE).forEach(paths::add);
+        Quality.pathsAbove(one.series().device(), Quality.SEQUENCE).forEach(paths::add);
       }
     }
     Map<String, List<PathPattern>> patterns = new HashMap<>();
@@ -71,13 +70,6 @@ public final class GapSeries {
     return one.series().device() + "." + Quality.measurementOf(one.series().spec().measurement());
   }
 
-  /** Returns the paths of a measurement at the device of a series and above it, nearest first. */
-  private static Stream<String> above(SelectedSeries.Found one, String measurement) {
-    List<String> nodes = PathPattern.split(one.series().device());
-    return IntStream.iterate(nodes.size(), size -> size > 1, size -> size - 1)
-        .mapToObj(size -> String.join(".", nodes.subList(0, size)) + "." + measurement);
-  }
-
   /** Returns one of these series, or null. */
   SelectedSeries.Found at(String path) {
     return byPath.get(path);
@@ -88,10 +80,13 @@ public final class GapSeries {
     boolean isOnline = one.series().spec().measurement().equals(Quality.ONLINE);
     return new Of(
         Optional.ofNullable(at(qualityPath(one))).filter(found -> Order.numeric(found.type())),
-        existing(isOnline ? Stream.empty() : above(one, Quality.ONLINE))
+        existing(
+                isOnline
+                    ? Stream.empty()
+                    : Quality.pathsAbove(one.series().device(), Quality.ONLINE))
             .filter(found -> found.type() == TSDataType.BOOLEAN)
             .toList(),
-        existing(above(one, Quality.SEQUENCE)).findFirst());
+        existing(Quality.pathsAbove(one.series().device(), Quality.SEQUENCE)).findFirst());
   }
 
   private Stream<SelectedSeries.Found> existing(Stream<String> paths) {

@@ -63,7 +63,7 @@ record HeldStates(ClusterRegions regions, GapSeries gaps, Hold hold) {
     }
     double latest = last.value().getDouble(0);
     state.takeQuality(latest);
-    if (last.time() == from || Quality.includesUnknown(latest, latest)) {
+    if (last.time() == from || Quality.isUnknown(latest)) {
       return;
     }
     var plan = new ScanPlan(regions);
