@@ -11,6 +11,11 @@ import io.sluice.it.TestClusters;
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
 import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -46,6 +51,59 @@ class HeldValuesIT {
       check(history, 7, atCloud);
       checkUserWhoCannotReadGaps(atCloud, cloud.dataNodes().get(1));
       checkSelectionWithoutGaps(atEdge);
+    }
+  }
+
+  @Test
+  void timeIsUnknownAtTheCloudUntilItsBacklogHasArrived() throws Exception {
+    LocalNode edge = CLUSTERS.named("behind").start(1, 1).dataNodes().get(0);
+    LocalCluster cloud = CLUSTERS.named("ahead").start(1, 1);
+    String query =
+        "SELECT avg(kw), coverage(kw) FROM root.s.plc.p HOLD GROUP BY ([0, 400000), 100s)";
+    try (Sql atEdge = Sql.at(edge);
+        Sql atCloud = Sql.at(cloud.clientPort(0))) {
+      atEdge.run(
+          "CREATE PIPESINK cloud AS IoTDB (host='127.0.0.1', port=%d, backlog_order='live_first', rate_limit_bytes_per_second=20000)"
+              .formatted(cloud.clientPort(0)),
+          "CREATE PIPE p TO cloud",
+          "START PIPE p",
+          "INSERT INTO root.s.plc.p(time, kw) VALUES (0, 1)",
+          "INSERT INTO root.s.plc(time, @sequence) VALUES (0, 0)");
+      Patience.await().until(() -> atCloud.points("SELECT ** FROM root").size() == 2);
+      atEdge.run("STOP PIPE p");
+      var random = new Random(1);
+      for (int end = 100_000; end <= 400_000; end += 100_000) {
+        atEdge.run(
+            IntStream.iterate(end - 99_990, time -> time + 10)
+                .limit(10_000)
+                .mapToObj(time -> "(%d, %d)".formatted(time, random.nextInt(1 << 24)))
+                .collect(
+                    Collectors.joining(", ", "INSERT INTO root.s.plc.p(time, kw) VALUES ", "")),
+            "INSERT INTO root.s.plc(time, @sequence) VALUES (%d, 1)".formatted(end),
+            "FLUSH");
+      }
+      List<List<String>> truth = atEdge.table(query).rows();
+      atEdge.run("START PIPE p", "INSERT INTO root.s.plc(time, @sequence) VALUES (500000, 2)");
+
+      Set<Integer> knownWindows = new TreeSet<>();
+      Patience.await()
+          .until(
+              () -> {
+                List<List<String>> known =
+                    atCloud.table(query).rows().stream()
+                        .filter(row -> row.get(2).equals("1.0"))
+                        .toList();
+                assertThat(known).isEqualTo(truth.subList(0, known.size()));
+                knownWindows.add(known.size());
+                return known.size() == truth.size();
+              });
+      assertThat(knownWindows).as("the answer grows file by file").containsAnyOf(1, 2, 3);
+      Patience.await()
+          .until(
+              () ->
+                  atCloud
+                      .points("SELECT ** FROM root")
+                      .equals(atEdge.points("SELECT ** FROM root")));
     }
   }
 

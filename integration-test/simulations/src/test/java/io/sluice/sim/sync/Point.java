@@ -1,7 +1,7 @@
 package io.sluice.sim.sync;
 
-import io.sluice.common.sync.StoredSeries;
 import io.sluice.common.sync.rows.SeriesPoints;
+import io.sluice.common.value.Quality;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
@@ -21,8 +21,9 @@ record Point(Place place, long value) {
   static final int SERIES = 6;
   static final int TIMES = 4;
   static final int BYTES = 20;
-  private static final SeriesSpec SPEC =
-      new SeriesSpec("s", TSDataType.INT64, TSEncoding.PLAIN, CompressionType.UNCOMPRESSED);
+
+  /** The series in which a collector records its progress. */
+  static final int PROGRESS = 0;
 
   /** The series and time of a value. */
   record Place(int series, long time) implements Comparable<Place> {
@@ -42,7 +43,7 @@ record Point(Place place, long value) {
   }
 
   static SeriesKey key(int series) {
-    return new SeriesKey(device(series), SPEC.measurement());
+    return new SeriesKey(device(series), series == PROGRESS ? Quality.SEQUENCE : "s");
   }
 
   /**
@@ -50,27 +51,24 @@ record Point(Place place, long value) {
    * sender's.
    */
   static SeriesInfo contrary(int series) {
-    SeriesSpec other =
-        new SeriesSpec(
-            SPEC.measurement(), TSDataType.TEXT, TSEncoding.PLAIN, CompressionType.UNCOMPRESSED);
-    return new SeriesInfo(device(series), false, other);
+    return info(series, TSDataType.TEXT);
   }
 
   static SeriesInfo info(int series) {
-    return new SeriesInfo(device(series), false, SPEC);
+    return info(series, TSDataType.INT64);
+  }
+
+  private static SeriesInfo info(int series, TSDataType type) {
+    var spec =
+        new SeriesSpec(
+            key(series).measurement(), type, TSEncoding.PLAIN, CompressionType.UNCOMPRESSED);
+    return new SeriesInfo(device(series), false, spec);
   }
 
   /** Returns this point as a column of streamed rows. */
   SeriesPoints column() {
-    var series =
-        new StoredSeries(
-            device(place.series),
-            SPEC.measurement(),
-            false,
-            SPEC.type(),
-            SPEC.encoding(),
-            SPEC.compression());
-    return new SeriesPoints(series, new long[] {place.time}, new long[] {value}, 1);
+    return new SeriesPoints(
+        info(place.series).stored(), new long[] {place.time}, new long[] {value}, 1);
   }
 
   /** Reverses {@link #column}. */

@@ -124,7 +124,7 @@ final class ReceivingRegion {
     if (spec == null || spec.type() == Point.info(series).spec().type()) {
       return false;
     }
-    PathPattern path = PathPattern.parse(Point.device(series) + ".s");
+    PathPattern path = PathPattern.parse(Point.key(series).path());
     apply(new LogEntry.DeleteSeries(List.of(path)), null);
     return true;
   }

@@ -375,7 +375,7 @@ final class SendingCluster {
   /** ALTER PIPESINK: chooses another order, with or without priorities. */
   void reorder() {
     List<PathPattern> urgent =
-        Stream.of("root.e.d1.s", "root.e.d4.*")
+        Stream.of("root.e.d1.s", "root.e.d4.*", "root.e.d0.*")
             .limit(world.random.nextInt(3))
             .map(PathPattern::parse)
             .toList();

@@ -1,5 +1,6 @@
 package io.sluice.sim.sync;
 
+import io.sluice.common.feature.Feature;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.Route;
@@ -40,6 +41,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.apache.tsfile.enums.TSDataType;
@@ -177,7 +179,7 @@ final class SendingRegion {
   /** Adds a deletion; like a region, ends the current range before it. */
   void delete(Deleted what) {
     seal();
-    PathPattern series = PathPattern.parse(Point.device(what.series()) + ".s");
+    PathPattern series = PathPattern.parse(Point.key(what.series()).path());
     if (what.whole()) {
       apply(new LogEntry.DeleteSeries(List.of(series)), Entry.of(what));
       // The schema's type must not affect which of the earlier points are sent.
@@ -395,7 +397,7 @@ final class SendingRegion {
    *
    * @param entries the most log entries to offer
    */
-  RegionFacts facts(long position, Wanted wanted, int entries) {
+  RegionFacts facts(long position, Wanted wanted, int entries, Predicate<Feature> features) {
     RegionImage now = image();
     long firstRow = firstWriteAfter(sealedTo);
     List<RegionFacts.Memtable> open =
@@ -429,7 +431,7 @@ final class SendingRegion {
         Baseline.NONE,
         Long.MIN_VALUE,
         List.of(),
-        feature -> true);
+        features);
   }
 
   private Optional<RegionFacts.Rows> offer(MemoryRows.Request request, int entries) {

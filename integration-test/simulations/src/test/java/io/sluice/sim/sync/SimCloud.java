@@ -3,6 +3,7 @@ package io.sluice.sim.sync;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.AppliedPosition;
 import io.sluice.sim.SimWorld;
 import io.sluice.sim.disk.SimFile;
 import io.sluice.sim.sync.Point.Place;
@@ -48,6 +49,9 @@ final class SimCloud {
    * Whether some regions were restored and others not, so that they disagree on what has arrived.
    */
   boolean partlyRestored;
+
+  /** Whether the handshake of a dropped pipe has replaced the record of deliveries. */
+  boolean lateHandshake;
 
   /** Values of a former session that arrived after a gap had taken them for unsent. */
   final Set<Long> late = new HashSet<>();
@@ -172,6 +176,11 @@ final class SimCloud {
     world.trace(() -> "apply " + proposal.number() + " " + proposal.entry() + ": " + result);
     if (proposal.entry() instanceof LogEntry.WriteCheckpoint write
         && result instanceof ApplyResult.Applied) {
+      AppliedPosition applied = region.record(write.checkpoint().source());
+      lateHandshake |=
+          applied != null
+              && applied.isDropped()
+              && write.checkpoint().pipeNumber() <= applied.pipeNumber();
       truth.checkpoint(region, before.get(write.checkpoint().source()), proposal.age());
     } else {
       if (result instanceof ApplyResult.Applied && proposal.age() < truth.age()) {

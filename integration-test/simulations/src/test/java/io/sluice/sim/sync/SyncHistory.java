@@ -100,7 +100,7 @@ final class SyncHistory {
           .regions()
           .forEach(region -> region.repeatedOverEdit.removeAll(region.deletedAtBothEnds));
     }
-    if (!cloud.partlyRestored) {
+    if (!cloud.partlyRestored && !cloud.lateHandshake) {
       assertThat(cloud.regions())
           .flatMap(region -> region.repeatedOverEdit)
           .as("values that have undone an edit")

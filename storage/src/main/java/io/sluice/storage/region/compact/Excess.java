@@ -75,7 +75,7 @@ public record Excess(Map<Long, Long> positions, long after, long bytes, boolean 
 
   private boolean isBacklog(SealedFile file, RegionImage applied) {
     return positions.entrySet().stream()
-        .anyMatch(pipe -> applied.deferralsOf(pipe.getKey()).owes(file, pipe.getValue()));
+        .anyMatch(pipe -> applied.deferralsOf(pipe.getKey()).backlog().owes(file, pipe.getValue()));
   }
 
   boolean needs(long pipe, SealedFile file, RegionImage applied) {

@@ -45,7 +45,13 @@ public record Deferrals(List<Gap> gaps, List<Sequel> sequels, long boundary) {
     return complete;
   }
 
-  /** Returns whether a file belongs to the backlog of a pipe at this position. */
+  /** Returns these deferrals without the few points that only wait for the other gaps. */
+  public Deferrals backlog() {
+    return new Deferrals(
+        gaps.stream().filter(gap -> !gap.series().isProgress()).toList(), sequels, boundary);
+  }
+
+  /** Returns whether a pipe at this position has yet to send points of a file. */
   public boolean owes(SealedFile file, long position) {
     return file.end() > position || gaps.stream().anyMatch(gap -> gap.owes(file, position));
   }
@@ -73,7 +79,7 @@ public record Deferrals(List<Gap> gaps, List<Sequel> sequels, long boundary) {
   /** Returns the newest gap that a new one from this position should extend, if there is one. */
   public Optional<Gap> extendedFrom(long position) {
     boolean crowded = isCrowded(gaps);
-    return gaps.stream()
+    return backlog().gaps.stream()
         .filter(gap -> !gap.history() && (crowded || gap.upTo() > position))
         .reduce((older, newer) -> newer);
   }
@@ -96,7 +102,7 @@ public record Deferrals(List<Gap> gaps, List<Sequel> sequels, long boundary) {
    * @param withBulk whether the rows that an open gap takes count too
    */
   public long liveTo(long position, long streamedTo, boolean withBulk) {
-    return gaps.stream()
+    return backlog().gaps.stream()
         .filter(
             gap ->
                 !gap.history()
@@ -108,9 +114,9 @@ public record Deferrals(List<Gap> gaps, List<Sequel> sequels, long boundary) {
         .reduce(position, Math::min);
   }
 
-  /** Returns the gap that takes new rows, if there is one. */
+  /** Returns the gap that takes the new rows of the bulk, if there is one. */
   public Optional<Gap> openGap() {
-    return gaps.stream().filter(gap -> gap.upTo() == Gap.OPEN).findFirst();
+    return backlog().gaps.stream().filter(gap -> gap.upTo() == Gap.OPEN).findFirst();
   }
 
   /**
@@ -189,10 +195,14 @@ public record Deferrals(List<Gap> gaps, List<Sequel> sequels, long boundary) {
     for (PriorityClass series : defer.classes()) {
       // Gaps of different partitions can have the same points.
       Predicate<Gap> overlaps =
-          gap -> gap.upTo() > defer.position() && !gap.series().partition().contains(series);
+          gap ->
+              gap.upTo() > defer.position()
+                  && gap.series().isProgress() == series.isProgress()
+                  && !gap.series().partition().contains(series);
       long repeatedTo = all.stream().anyMatch(overlaps) ? index : defer.deliveredTo();
       all.replaceAll(gap -> overlaps.test(gap) ? gap.repeatedUpTo(index) : gap);
-      long upTo = series.isBulk() && defer.keepsBulkOpen() ? Gap.OPEN : index;
+      boolean open = series.isProgress() || (series.isBulk() && defer.keepsBulkOpen());
+      long upTo = open ? Gap.OPEN : index;
       cover(all, new Gap(index, series, defer.position(), upTo, repeatedTo, List.of(), false));
     }
     return Stream.concat(withFewFinished(all).stream(), histories.stream()).toList();

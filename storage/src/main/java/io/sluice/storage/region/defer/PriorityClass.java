@@ -2,6 +2,7 @@ package io.sluice.storage.region.defer;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.value.Quality;
 import io.sluice.storage.point.SeriesKey;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,12 @@ import java.util.Optional;
 public record PriorityClass(List<PathPattern> priorities, int rank, TimeRange times) {
   /** The only class of a pipe without priorities. */
   public static final PriorityClass ALL = bulk(List.of());
+
+  /**
+   * The series in which collectors say how far their other series are complete. It belongs to no
+   * partition: its gap takes these series from the other gaps.
+   */
+  public static final PriorityClass PROGRESS = new PriorityClass(List.of(), -1, TimeRange.ALL);
 
   public PriorityClass {
     priorities = List.copyOf(priorities);
@@ -45,7 +52,7 @@ public record PriorityClass(List<PathPattern> priorities, int rank, TimeRange ti
 
   /** Returns the partition to which this class belongs. */
   public List<PriorityClass> partition() {
-    return partition(priorities, freshFromMs());
+    return isProgress() ? List.of(this) : partition(priorities, freshFromMs());
   }
 
   /** Returns the timestamp at which this class's partition is divided, or Long.MIN_VALUE. */
@@ -61,9 +68,13 @@ public record PriorityClass(List<PathPattern> priorities, int rank, TimeRange ti
     return rank == priorities.size();
   }
 
+  public boolean isProgress() {
+    return rank == PROGRESS.rank;
+  }
+
   public boolean includes(SeriesKey series) {
     if (priorities.isEmpty()) {
-      return true;
+      return !isProgress() || series.measurement().equals(Quality.SEQUENCE);
     }
     List<String> nodes = PathPattern.split(series.path());
     int first = 0;
@@ -80,7 +91,7 @@ public record PriorityClass(List<PathPattern> priorities, int rank, TimeRange ti
   public int rankIn(List<PathPattern> current) {
     int found = 0;
     while (found < current.size()
-        && (isBulk() || !current.get(found).includes(priorities.get(rank)))) {
+        && (isBulk() || isProgress() || !current.get(found).includes(priorities.get(rank)))) {
       found++;
     }
     return found;
@@ -88,7 +99,7 @@ public record PriorityClass(List<PathPattern> priorities, int rank, TimeRange ti
 
   /** Returns the first of other priorities that may rank some of these series above the rest. */
   public Optional<PathPattern> firstOvertaking(List<PathPattern> current) {
-    int present = rankIn(current);
+    int present = isProgress() ? 0 : rankIn(current);
     return current.subList(0, present).stream()
         .filter(pattern -> !priorities.subList(0, rank).contains(pattern))
         .filter(pattern -> isBulk() || pattern.overlaps(priorities.get(rank)))

@@ -32,6 +32,7 @@ final class GapRules {
 
   private final Outlook outlook;
   private final StepRules steps;
+  private final ProgressRules progress;
   private final Deferrals deferrals;
   private final long position;
   private final Pace pace;
@@ -40,6 +41,7 @@ final class GapRules {
   GapRules(Outlook outlook, StepRules steps) {
     this.steps = steps;
     this.outlook = outlook;
+    this.progress = new ProgressRules(outlook);
     this.deferrals = outlook.deferrals;
     this.position = outlook.position;
     this.pace = outlook.wanted.pace();
@@ -51,13 +53,19 @@ final class GapRules {
     if (!outlook.facts.canDefer()) {
       return Optional.empty();
     }
-    return change().or(this::division).<Plan>map(Plan.Log::new).or(this::nextSlice);
+    return change()
+        .or(progress::change)
+        .or(this::division)
+        .<Plan>map(Plan.Log::new)
+        .or(this::nextSlice);
   }
 
   /** Returns the index up to which gaps take every series, or the position. */
   long takenTo() {
     List<Gap> here =
-        deferrals.gaps().stream().filter(gap -> gap.takes(position, position + 1)).toList();
+        deferrals.backlog().gaps().stream()
+            .filter(gap -> gap.takes(position, position + 1))
+            .toList();
     long takenTo = position;
     for (Gap gap : here) {
       long allClasses =
@@ -159,9 +167,7 @@ final class GapRules {
   }
 
   private Optional<Deferral> defer(List<PriorityClass> classes, boolean keepsBulkOpen) {
-    return Optional.of(
-        new Deferral.Defer(
-            position, Math.max(position, outlook.wanted.deliveredTo()), classes, keepsBulkOpen));
+    return Optional.of(outlook.defer(classes, keepsBulkOpen));
   }
 
   /** Rows that were written while the link was returning must not wait for the whole backlog. */
@@ -233,8 +239,13 @@ final class GapRules {
       return Optional.empty();
     }
     return Urgency.sendable(deferrals, position, pace)
+        .filter(
+            gap ->
+                !gap.series().isProgress()
+                    || nextSlice(gap).filter(slice -> progress.mayFollow(slice.file())).isPresent())
         .min(
             Comparator.comparingInt((Gap gap) -> Urgency.of(gap, pace))
+                .thenComparing(gap -> !gap.series().isProgress())
                 .thenComparingLong(gap -> gap.history() ? gap.upTo() : gap.after()))
         .filter(gap -> Urgency.of(gap, pace) <= pace.sliceUrgency())
         // Another replica may have executed a pending merge, and passed files that it has replaced.

@@ -4,7 +4,9 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.region.defer.Deferral;
 import io.sluice.storage.region.defer.Deferrals;
+import io.sluice.storage.region.defer.PriorityClass;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.sync.sender.port.Wanted;
 import java.util.List;
@@ -110,5 +112,11 @@ final class Outlook {
   long cutByState() {
     // The index of the entry that quarantined a series is not recorded, but it was applied.
     return quarantined.isEmpty() ? selections.alteredAt() : facts.logEnd();
+  }
+
+  /** Returns the entry that defers some classes of series from the position on. */
+  Deferral defer(List<PriorityClass> classes, boolean keepsBulkOpen) {
+    return new Deferral.Defer(
+        position, Math.max(position, wanted.deliveredTo()), classes, keepsBulkOpen);
   }
 }

@@ -161,7 +161,10 @@ final class StepRules {
         ? Omissions.outside(historyOf(gap), outlook.image)
         : outlook.omissions(
             slice.file().end(),
-            filter -> filter.only(gap.series()::includes).within(gap.series().times()));
+            filter ->
+                filter
+                    .only(new ProgressRules(outlook).seriesOf(gap, slice))
+                    .within(gap.series().times()));
   }
 
   /** Returns what a gap of history has, which is nothing if a later step has replaced its own. */

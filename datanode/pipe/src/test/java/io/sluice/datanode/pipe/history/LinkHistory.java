@@ -68,6 +68,7 @@ final class LinkHistory implements AutoCloseable {
   }
 
   private final SplittableRandom random;
+  private final boolean collects;
   private final Site site;
   private final VirtualPipe pipe;
   private final Plant plant;
@@ -82,6 +83,7 @@ final class LinkHistory implements AutoCloseable {
 
   LinkHistory(Path folder, Certificates certificates, long seed) throws IOException {
     random = new SplittableRandom(seed);
+    collects = seed % 2 == 0;
     LinkProfile link = any(LINKS);
     boolean tls = random.nextInt(3) == 0;
     boolean relay = random.nextInt(3) == 0;
@@ -194,7 +196,10 @@ final class LinkHistory implements AutoCloseable {
   }
 
   private Plant.Write write(String device, int rows) {
-    monitor.due(rows);
+    monitor.due(collects ? rows + 1 : rows);
+    if (collects) {
+      plant.progress(device);
+    }
     return plant.noise(device, rows);
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.Route;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.value.Quality;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.ApplyResult;
@@ -82,6 +83,15 @@ final class Plant {
             loop.nowMs());
     unconfirmed.add(write);
     return write;
+  }
+
+  /** Writes a collector's progress, which may arrive after later writes. */
+  void progress(String device) {
+    long time = VirtualPipe.EPOCH_MS + loop.nowMs();
+    expected
+        .computeIfAbsent(new SeriesKey(device, Quality.SEQUENCE), any -> new TreeMap<>())
+        .put(time, 1L);
+    edge.region(device).apply(Writes.row(device, Quality.SEQUENCE, time, 1L));
   }
 
   /** Gives the first point of a write another value, as a client of a node does. */

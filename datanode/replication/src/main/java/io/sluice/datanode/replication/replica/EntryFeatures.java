@@ -6,6 +6,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.datanode.replication.raft.EntryEncoder;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.defer.Deferral;
+import io.sluice.storage.region.defer.PriorityClass;
 import io.sluice.storage.region.entry.LogEntry;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +85,11 @@ public final class EntryFeatures {
         && (deferrals.change() instanceof Deferral.DeferHistory
             || deferrals.change() instanceof Deferral.Divide)) {
       return Optional.of(Feature.DIVISIBLE_BACKLOGS);
+    }
+    if (entry instanceof LogEntry.ChangeDeferrals deferrals
+        && deferrals.change() instanceof Deferral.Defer defer
+        && defer.classes().contains(PriorityClass.PROGRESS)) {
+      return Optional.of(Feature.HELD_VALUES);
     }
     return Optional.empty();
   }

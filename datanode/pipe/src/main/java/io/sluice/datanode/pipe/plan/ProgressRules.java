@@ -1,0 +1,60 @@
+package io.sluice.datanode.pipe.plan;
+
+import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.region.defer.Deferral;
+import io.sluice.storage.region.defer.Gap;
+import io.sluice.storage.region.defer.PriorityClass;
+import io.sluice.storage.region.defer.Slice;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Keeps {@code @sequence} from overtaking a backlog, because a receiver takes each of its points as
+ * proof that the earlier values have arrived (ADR 75).
+ *
+ * <p>While a gap is unfinished, an open gap of {@link PriorityClass#PROGRESS} takes these series.
+ * It sends a file only after the other gaps have.
+ */
+final class ProgressRules {
+  private final Outlook outlook;
+
+  ProgressRules(Outlook outlook) {
+    this.outlook = outlook;
+  }
+
+  /** Returns the entry that opens or ends the gap, if one is due. */
+  Optional<Deferral> change() {
+    List<Gap> open = ownGaps().filter(gap -> gap.upTo() == Gap.OPEN).toList();
+    if (awaitedGaps().findAny().isEmpty()) {
+      return open.isEmpty() ? Optional.empty() : Optional.of(new Deferral.Resume());
+    }
+    return open.stream().noneMatch(gap -> gap.after() <= outlook.position)
+            && outlook.facts.canDeferProgress()
+        ? Optional.of(outlook.defer(List.of(PriorityClass.PROGRESS), /* keepsBulkOpen= */ false))
+        : Optional.empty();
+  }
+
+  /** Returns whether the other gaps have logged all their slices of a file. */
+  boolean mayFollow(Slice.FileRange file) {
+    return awaitedGaps().allMatch(gap -> file.end() <= gap.doneTo(Long.MAX_VALUE));
+  }
+
+  /** Returns the series that a slice of a gap sends. */
+  Predicate<SeriesKey> seriesOf(Gap gap, Slice slice) {
+    boolean taken =
+        !gap.series().isProgress()
+            && ownGaps().anyMatch(own -> own.after() <= slice.doneTo() && gap.upTo() <= own.upTo());
+    return key -> gap.series().includes(key) && !(taken && PriorityClass.PROGRESS.includes(key));
+  }
+
+  private Stream<Gap> ownGaps() {
+    return outlook.deferrals.gaps().stream().filter(gap -> gap.series().isProgress());
+  }
+
+  private Stream<Gap> awaitedGaps() {
+    return outlook.deferrals.backlog().gaps().stream()
+        .filter(gap -> !gap.history() && !gap.isFinishedAt(Long.MAX_VALUE));
+  }
+}
