@@ -180,7 +180,7 @@ public final class SqlParser {
     return new ParsedStatement(new StatementBuilder(moment, readAlong.rows()).visit(tree), note);
   }
 
-  private static SqlGrammar grammar(BoundedLexer lexer, PredictionMode mode, String meant) {
+  static SqlGrammar grammar(BoundedLexer lexer, PredictionMode mode, String meant) {
     SqlGrammar grammar = new SqlGrammar(new UnbufferedTokenStream<>(lexer));
     grammar.removeErrorListeners();
     grammar.addErrorListener(new FirstErrorStops());

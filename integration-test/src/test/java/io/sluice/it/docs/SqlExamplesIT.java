@@ -44,7 +44,7 @@ class SqlExamplesIT {
   private record Execution(boolean succeeded, String output) {}
 
   @ParameterizedTest
-  @ValueSource(strings = {"reference/sql", "reference/functions", "ingest/held-values"})
+  @ValueSource(strings = {"reference/sql", "reference/functions", "ingest/held-values", "ingest/recipes"})
   void examplesPrintWhatThePageShows(String name) throws Exception {
     Path path = Build.root().resolve("docs/" + name + ".md");
     String page = Files.readString(path);

@@ -203,12 +203,13 @@ public final class Session implements AutoCloseable {
     Consumer<StatusException> onFailure =
         cause -> rejections.record("SELECT INTO", 1, WriteOutcome.refused(cause));
     try {
-      StatementResult.Rows rows = (StatementResult.Rows) executor.execute(statement, context);
+      StatementResult.Rows rows = (StatementResult.Rows) executor.execute(sql, statement, context);
       return new StatementResult.Rows(
-          rows.columns(),
-          rows.withTime(),
-          new WatchedBlocks(rows.blocks(), onFailure),
-          parsed.note());
+              rows.columns(),
+              rows.withTime(),
+              new WatchedBlocks(rows.blocks(), onFailure),
+              rows.note())
+          .withNote(parsed.note());
     } catch (StatusException e) {
       onFailure.accept(e);
       throw e;

@@ -13,6 +13,7 @@ import io.sluice.common.time.WallClock;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.pipe.SinkProbe;
 import io.sluice.datanode.pipe.fetch.ReceiverHistory;
+import io.sluice.datanode.query.note.QueryNotes;
 import io.sluice.datanode.query.plan.ColumnOrder;
 import io.sluice.datanode.query.user.CatalogFunctions;
 import io.sluice.datanode.result.StatementResult;
@@ -290,8 +291,27 @@ public final class StatementExecutor {
       throws StatusException {
     Optional<String> action = AuditedStatements.describe(statement, sql);
     return action.isEmpty()
-        ? execute(statement, context)
-        : context.audit().call(action.get(), () -> execute(statement, context));
+        ? executeWithNote(sql, statement, context)
+        : context.audit().call(action.get(), () -> executeWithNote(sql, statement, context));
+  }
+
+  /** Adds the note on a query that probably misleads its author. */
+  private StatementResult executeWithNote(String sql, Statement statement, StatementContext context)
+      throws StatusException {
+    if (statement instanceof Select select) {
+      return notes(statement, context).select(select, sql, context.memory());
+    } else if (statement instanceof SelectInto
+        || statement instanceof ContinuousQueryStatement.Create) {
+      QueryNotes notes = notes(statement, context);
+      return execute(statement, context).withNote(notes.on(statement, sql));
+    }
+    return execute(statement, context);
+  }
+
+  private QueryNotes notes(Statement statement, StatementContext context) throws StatusException {
+    UserView view = views.allowed(context.account(), StatementNeeds.of(statement, context.user()));
+    return new QueryNotes(
+        view.queries(), new TimeBase(context.zone(), regions.precision()), clock.now());
   }
 
   /** Executes a statement that {@link #parse} has returned. */

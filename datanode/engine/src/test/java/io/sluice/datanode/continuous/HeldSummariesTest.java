@@ -133,4 +133,17 @@ class HeldSummariesTest {
           .isEqualTo(db.rows("SELECT " + columns + clauses + "GROUP BY ([@0, @" + now + "), 10s)"));
     }
   }
+
+  @Test
+  void creatingAQueryThatWouldCountGapsReturnsTheStatementWithHold() throws Exception {
+    insert("plc.@online", "(@0, true)");
+    insert("plc.p.running", "(@0, true)");
+    String create =
+        "CREATE CQ q BEGIN SELECT time_integral(running) INTO root.s.d(h) FROM root.r.plc.p %sGROUP BY (1h) END";
+
+    assertThat(db.note(create.formatted("")))
+        .endsWith("recorded as unknown. Drop the query, and use: " + create.formatted("HOLD "));
+    db.run("DROP CQ q");
+    assertThat(db.note(create.formatted("HOLD "))).isEmpty();
+  }
 }

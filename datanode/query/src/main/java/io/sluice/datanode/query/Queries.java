@@ -67,16 +67,19 @@ public final class Queries {
    */
   public StatementResult.Rows select(Select select, ZoneId zone, QueryMemory.Share memory)
       throws StatusException {
-    if (select.last()) {
-      return last(select, zone, memory);
-    }
-    if (!select.groupBy().tags().isEmpty()) {
-      SelectedSeries series = seriesOf(select);
-      return new ByTags(
-              resolved(select), series, context(select, zone, /* continuous= */ false, memory))
-          .rows(memory);
-    }
-    return selected(select, zone, memory).rows();
+    return select.last()
+        ? last(select, zone, memory)
+        : select(select, seriesOf(select), zone, memory);
+  }
+
+  /** The same for a SELECT without LAST whose {@linkplain #seriesOf series} are known. */
+  public StatementResult.Rows select(
+      Select select, SelectedSeries series, ZoneId zone, QueryMemory.Share memory)
+      throws StatusException {
+    QueryContext context = context(select, zone, /* continuous= */ false, memory);
+    return select.groupBy().tags().isEmpty()
+        ? selected(select, series, context).rows()
+        : new ByTags(resolved(select), series, context).rows(memory);
   }
 
   /**
@@ -110,9 +113,11 @@ public final class Queries {
   /** Finds the series that a SELECT reads. */
   public SelectedSeries seriesOf(Select select) throws StatusException {
     SelectedSeries series = SelectedSeries.of(regions, Paths.of(select), columnOrder);
-    if (select.hold() == null) {
-      return series;
-    }
+    return select.hold() == null ? series : held(series);
+  }
+
+  /** Returns some series as a query with HOLD reads them. */
+  public SelectedSeries held(SelectedSeries series) throws StatusException {
     regions.features().require(Feature.HELD_VALUES);
     return series.held(unrestricted);
   }
@@ -124,8 +129,11 @@ public final class Queries {
     return selected(select, series, context(select, zone, /* continuous= */ true, memory));
   }
 
-  /** Finding the series must precede this, because it refreshes the catalog with the functions. */
-  private Select resolved(Select given) throws StatusException {
+  /**
+   * Marks the calls of a query. Finding its series must precede this, because it refreshes the
+   * catalog with the functions.
+   */
+  public Select resolved(Select given) throws StatusException {
     Select select = ResolvedCalls.marked(given, functions);
     HeldClauses.check(select);
     return select;

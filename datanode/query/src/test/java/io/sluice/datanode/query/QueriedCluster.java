@@ -6,6 +6,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.query.into.IntoQueries;
+import io.sluice.datanode.query.note.QueryNotes;
 import io.sluice.datanode.query.plan.ColumnOrder;
 import io.sluice.datanode.query.user.CatalogFunctions;
 import io.sluice.datanode.query.user.JarFolder;
@@ -69,7 +70,11 @@ public final class QueriedCluster implements AutoCloseable {
       throw new StatusException(e.code(), e.getMessage(), e);
     }
     if (statement instanceof Select select) {
-      return queries.select(select, zone, QueryMemory.unlimited());
+      return new QueryNotes(
+              queries,
+              new TimeBase(zone, TimePrecision.MILLISECOND),
+              Instant.ofEpochMilli(FakeDatabases.NOW_MS))
+          .select(select, sql, QueryMemory.unlimited());
     }
     if (statement instanceof Explain explain) {
       return queries.explain(explain, zone, QueryMemory.unlimited());

@@ -5,4 +5,4 @@ package io.sluice.datanode.query.operator;
  *
  * @param labelMs the time stamp of its row in the answer
  */
-record TimeWindow(long firstMs, long lastMs, long labelMs) {}
+public record TimeWindow(long firstMs, long lastMs, long labelMs) {}

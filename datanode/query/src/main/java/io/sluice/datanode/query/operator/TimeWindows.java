@@ -17,7 +17,7 @@ import java.util.NoSuchElementException;
  * The windows of GROUP BY time, in order. All are computed from the start of the first one, so that
  * months from the 31st on do not lose days.
  */
-final class TimeWindows implements Iterator<TimeWindow> {
+public final class TimeWindows implements Iterator<TimeWindow> {
   /** More would keep a node busy for minutes, perhaps without any row because of HAVING. */
   private static final long WINDOWS_MAX = 100_000_000;
 
@@ -38,7 +38,7 @@ final class TimeWindows implements Iterator<TimeWindow> {
   /**
    * @param timeBase whose months are meant
    */
-  TimeWindows(GroupBy.Windows windows, TimeBase timeBase) {
+  public TimeWindows(GroupBy.Windows windows, TimeBase timeBase) {
     this.windows = windows;
     this.timeBase = timeBase;
     this.originMs = windows.endsIncluded() ? windows.times().first() - 1 : windows.times().first();

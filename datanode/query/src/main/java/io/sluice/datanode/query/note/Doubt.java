@@ -1,0 +1,19 @@
+package io.sluice.datanode.query.note;
+
+import io.sluice.sql.QueryText;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/**
+ * A probable mistake in a query.
+ *
+ * @param problem what the query really does
+ * @param advice what to do if no remedy gives a valid statement
+ * @param remedies changes of the statement, the best one first
+ */
+record Doubt(String problem, String advice, List<UnaryOperator<QueryText>> remedies) {
+  /** Returns a doubt that held values would remove. */
+  static Doubt ofHeldValues(String problem) {
+    return new Doubt(problem, "Use HOLD after the FROM clause.", List.of(QueryText::held));
+  }
+}

@@ -1,0 +1,147 @@
+package io.sluice.sql;
+
+import io.sluice.sql.grammar.SqlGrammar;
+import java.util.List;
+import java.util.stream.Stream;
+import org.antlr.v4.runtime.CharStream;
+import org.antlr.v4.runtime.CharStreams;
+import org.antlr.v4.runtime.ParserRuleContext;
+import org.antlr.v4.runtime.Token;
+import org.antlr.v4.runtime.atn.PredictionMode;
+import org.antlr.v4.runtime.misc.Interval;
+import org.antlr.v4.runtime.tree.ParseTree;
+import org.antlr.v4.runtime.tree.Trees;
+
+/**
+ * The text of a statement with a SELECT, in one line. Its methods return it with one change, which
+ * may make it invalid. Immutable.
+ */
+public final class QueryText {
+  private final String text;
+  private final SqlGrammar.SelectContext select;
+
+  private QueryText(String text) {
+    this.text = text;
+    ParseTree tree =
+        SqlParser.grammar(new BoundedLexer(CharStreams.fromString(text)), PredictionMode.LL, null)
+            .singleStatement();
+    this.select = descendants(tree, SqlGrammar.SelectContext.class).findFirst().orElseThrow();
+  }
+
+  /** Reads a statement that {@link SqlParser} has accepted. */
+  public static QueryText of(String sql) {
+    CharStream chars = CharStreams.fromString(sql);
+    var line = new StringBuilder();
+    int end = 0;
+    for (Token token : new BoundedLexer(chars).getAllTokens()) {
+      if (token.getType() != SqlGrammar.SEMI) {
+        line.append(token.getStartIndex() > end ? " " : "");
+        line.append(chars.getText(Interval.of(token.getStartIndex(), token.getStopIndex())));
+        end = token.getStopIndex() + 1;
+      }
+    }
+    return new QueryText(line.toString().strip());
+  }
+
+  private static <T> Stream<T> descendants(ParseTree tree, Class<T> type) {
+    return Trees.getDescendants(tree).stream().filter(type::isInstance).map(type::cast);
+  }
+
+  /** Adds HOLD, and removes a FILL other than that with a constant. */
+  public QueryText held() {
+    SqlGrammar.FillContext fill =
+        descendants(select, SqlGrammar.FillContext.class)
+            .filter(one -> descendants(one, SqlGrammar.ConstantContext.class).findAny().isEmpty())
+            .findAny()
+            .orElse(null);
+    String limit =
+        fill == null || fill.DURATION() == null ? "" : " FOR " + fill.DURATION().getText();
+    String rest =
+        fill == null
+            ? text
+            : text.substring(0, start(fill)).stripTrailing() + text.substring(end(fill));
+    int from = end(select.path(select.path().size() - 1));
+    return new QueryText(rest.substring(0, from) + " HOLD" + limit + rest.substring(from));
+  }
+
+  /** Adds ALIGN BY DEVICE, and removes GROUP BY LEVEL if that is the only grouping. */
+  public QueryText byDevice() {
+    String before =
+        descendants(select, SqlGrammar.GroupByContext.class)
+            .filter(
+                one ->
+                    one.grouping().size() == 1
+                        && one.grouping(0) instanceof SqlGrammar.ByLevelContext)
+            .findAny()
+            .map(
+                one ->
+                    text.substring(0, start(one)).stripTrailing()
+                        + text.substring(end(one), end(select)))
+            .orElse(text.substring(0, end(select)));
+    return new QueryText(before + " ALIGN BY DEVICE" + text.substring(end(select)));
+  }
+
+  /** Replaces the ORDER BY clause. */
+  public QueryText orderedBy(String keys) {
+    return replaced(
+        descendants(select, SqlGrammar.OrderByContext.class).limit(1).toList(), "ORDER BY " + keys);
+  }
+
+  /** Replaces a sort key by the name or the expression of a column. Both are counted from 0. */
+  public QueryText withSortKey(int key, int column) {
+    SqlGrammar.SelectColumnContext named = select.selectColumn(column);
+    return replaced(
+        descendants(select, SqlGrammar.SortKeyContext.class)
+            .skip(key)
+            .limit(1)
+            .map(SqlGrammar.SortKeyContext::condition)
+            .toList(),
+        textOf(named.identifier() == null ? named.condition() : named.identifier()));
+  }
+
+  /** Returns the expression of a column, which is counted from 0, as an operand. */
+  public String operand(int column) {
+    SqlGrammar.ConditionContext value = select.selectColumn(column).condition();
+    return descendants(value, SqlGrammar.PrimaryContext.class)
+        .findFirst()
+        .map(this::textOf)
+        .filter(textOf(value)::equals)
+        .orElse("(" + textOf(value) + ")");
+  }
+
+  /** Replaces a path in the WHERE clause. Backquotes are ignored in the comparison. */
+  public QueryText withInWhere(String path, String replacement) {
+    return replaced(
+        descendants(select.condition(), SqlGrammar.PathOperandContext.class)
+            .filter(one -> textOf(one).replace("`", "").equals(path.replace("`", "")))
+            .toList(),
+        replacement);
+  }
+
+  private QueryText replaced(List<? extends ParserRuleContext> parts, String replacement) {
+    var result = new StringBuilder();
+    int copied = 0;
+    for (ParserRuleContext part : parts) {
+      result.append(text, copied, start(part)).append(replacement);
+      copied = end(part);
+    }
+    return new QueryText(result + text.substring(copied));
+  }
+
+  private String textOf(ParserRuleContext part) {
+    return text.substring(start(part), end(part));
+  }
+
+  private int start(ParserRuleContext part) {
+    return text.offsetByCodePoints(0, part.getStart().getStartIndex());
+  }
+
+  private int end(ParserRuleContext part) {
+    return text.offsetByCodePoints(0, part.getStop().getStopIndex() + 1);
+  }
+
+  @Override
+  public String toString() {
+    return text;
+  }
+}
