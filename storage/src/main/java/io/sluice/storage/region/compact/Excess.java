@@ -59,10 +59,11 @@ public record Excess(Map<Long, Long> positions, long after, long bytes, boolean 
     Set<SealedFile> found = new HashSet<>();
     TimeRange owed = TimeRange.NONE;
     for (SealedFile file : files) {
+      if (owed.overlaps(file.times()) && hasDeliveredValues(file, applied)) {
+        found.add(file);
+      }
       if (!isDelivered(file, applied)) {
         owed = owed.span(file.times());
-      } else if (owed.overlaps(file.times())) {
-        found.add(file);
       }
     }
     return found;
@@ -73,14 +74,23 @@ public record Excess(Map<Long, Long> positions, long after, long bytes, boolean 
     return positions.keySet().stream().noneMatch(pipe -> needs(pipe, file, applied));
   }
 
+  /** The progress of collectors may still be waiting. */
+  private boolean hasDeliveredValues(SealedFile file, RegionImage applied) {
+    return positions.keySet().stream()
+        .noneMatch(pipe -> needs(pipe, file, applied, applied.deferralsOf(pipe).backlog()));
+  }
+
   private boolean isBacklog(SealedFile file, RegionImage applied) {
     return positions.entrySet().stream()
         .anyMatch(pipe -> applied.deferralsOf(pipe.getKey()).backlog().owes(file, pipe.getValue()));
   }
 
   boolean needs(long pipe, SealedFile file, RegionImage applied) {
+    return needs(pipe, file, applied, applied.deferralsOf(pipe));
+  }
+
+  private boolean needs(long pipe, SealedFile file, RegionImage applied, Deferrals deferrals) {
     long position = positions.get(pipe);
-    Deferrals deferrals = applied.deferralsOf(pipe);
     return deferrals.owes(file, position)
         || deferrals.owesHistory(file, position)
         || file.end() > applied.quarantine().deliveredTo(pipe, position);

@@ -18,7 +18,7 @@ public sealed interface Deferral {
    * @param deliveredTo the receiver may have data up to this index
    * @param classes empty to take back slices only
    * @param keepsBulkOpen whether the gap of the bulk also takes new rows. That of {@link
-   *     PriorityClass#PROGRESS} always does.
+   *     PriorityClass#PROGRESS} always does, and it begins where the other gaps stand.
    */
   record Defer(long position, long deliveredTo, List<PriorityClass> classes, boolean keepsBulkOpen)
       implements Deferral {

@@ -4,6 +4,7 @@ import io.sluice.storage.region.SealedFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -49,6 +50,14 @@ public record Deferrals(List<Gap> gaps, List<Sequel> sequels, long boundary) {
   public Deferrals backlog() {
     return new Deferrals(
         gaps.stream().filter(gap -> !gap.series().isProgress()).toList(), sequels, boundary);
+  }
+
+  /** Returns the index up to which the gaps that have further slices to log have logged all. */
+  public OptionalLong backlogDoneTo() {
+    return backlog().gaps.stream()
+        .filter(gap -> !gap.history() && !gap.isFinishedAt(Long.MAX_VALUE))
+        .mapToLong(gap -> gap.doneTo(Long.MAX_VALUE))
+        .min();
   }
 
   /** Returns whether a pipe at this position has yet to send points of a file. */
@@ -203,7 +212,13 @@ public record Deferrals(List<Gap> gaps, List<Sequel> sequels, long boundary) {
       all.replaceAll(gap -> overlaps.test(gap) ? gap.repeatedUpTo(index) : gap);
       boolean open = series.isProgress() || (series.isBulk() && defer.keepsBulkOpen());
       long upTo = open ? Gap.OPEN : index;
-      cover(all, new Gap(index, series, defer.position(), upTo, repeatedTo, List.of(), false));
+      long after =
+          series.isProgress()
+              ? Math.min(
+                  defer.position(),
+                  new Deferrals(all, sequels, index).backlogDoneTo().orElse(Long.MAX_VALUE))
+              : defer.position();
+      cover(all, new Gap(index, series, after, upTo, repeatedTo, List.of(), false));
     }
     return Stream.concat(withFewFinished(all).stream(), histories.stream()).toList();
   }

@@ -49,7 +49,11 @@ final class PriorityWatch {
       throws IOException {
     PatternSet selected = wanted.scope().selection().series();
     PriorityClass bulk = PriorityClass.bulk(wanted.pace().order().priorities());
-    Predicate<SeriesKey> urgent = key -> !bulk.includes(key) && selected.matches(key.path());
+    Predicate<SeriesKey> urgent =
+        key ->
+            !bulk.includes(key)
+                && !PriorityClass.PROGRESS.includes(key)
+                && selected.matches(key.path());
     RegionImage image = region.image();
     if (Urgency.owesPriorities(image, wanted.pipeNumber(), position, wanted.pace(), canDivide)
         || deletes(image, position, wanted, urgent)) {

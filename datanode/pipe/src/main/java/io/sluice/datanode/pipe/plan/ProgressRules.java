@@ -1,5 +1,7 @@
 package io.sluice.datanode.pipe.plan;
 
+import io.sluice.common.feature.Feature;
+import io.sluice.common.value.Quality;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.defer.Deferral;
 import io.sluice.storage.region.defer.Gap;
@@ -7,6 +9,7 @@ import io.sluice.storage.region.defer.PriorityClass;
 import io.sluice.storage.region.defer.Slice;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -27,18 +30,28 @@ final class ProgressRules {
   /** Returns the entry that opens or ends the gap, if one is due. */
   Optional<Deferral> change() {
     List<Gap> open = ownGaps().filter(gap -> gap.upTo() == Gap.OPEN).toList();
-    if (awaitedGaps().findAny().isEmpty()) {
+    OptionalLong doneTo = outlook.deferrals.backlogDoneTo();
+    if (doneTo.isEmpty()) {
       return open.isEmpty() ? Optional.empty() : Optional.of(new Deferral.Resume());
     }
-    return open.stream().noneMatch(gap -> gap.after() <= outlook.position)
-            && outlook.facts.canDeferProgress()
+    long from = Math.min(outlook.position, doneTo.getAsLong());
+    return open.stream().noneMatch(gap -> gap.after() <= from) && sendsProgress()
         ? Optional.of(outlook.defer(List.of(PriorityClass.PROGRESS), /* keepsBulkOpen= */ false))
         : Optional.empty();
   }
 
+  private boolean sendsProgress() {
+    PointFilter selected = outlook.selections.filterAt(Long.MAX_VALUE);
+    return outlook.facts.features().test(Feature.HELD_VALUES)
+        && outlook.image.schema().values().stream()
+            .filter(device -> device.spec(Quality.SEQUENCE) != null)
+            .anyMatch(
+                device -> selected.includes(new SeriesKey(device.device(), Quality.SEQUENCE)));
+  }
+
   /** Returns whether the other gaps have logged all their slices of a file. */
   boolean mayFollow(Slice.FileRange file) {
-    return awaitedGaps().allMatch(gap -> file.end() <= gap.doneTo(Long.MAX_VALUE));
+    return file.end() <= outlook.deferrals.backlogDoneTo().orElse(Long.MAX_VALUE);
   }
 
   /** Returns the series that a slice of a gap sends. */
@@ -51,10 +64,5 @@ final class ProgressRules {
 
   private Stream<Gap> ownGaps() {
     return outlook.deferrals.gaps().stream().filter(gap -> gap.series().isProgress());
-  }
-
-  private Stream<Gap> awaitedGaps() {
-    return outlook.deferrals.backlog().gaps().stream()
-        .filter(gap -> !gap.history() && !gap.isFinishedAt(Long.MAX_VALUE));
   }
 }

@@ -5,7 +5,6 @@ import io.sluice.common.sync.Route;
 import io.sluice.common.sync.rows.RowSizes;
 import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.common.time.TimePrecision;
-import io.sluice.common.value.Quality;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.FreedRange;
@@ -108,12 +107,5 @@ public record RegionFacts(
 
   boolean canDivide() {
     return features.test(Feature.DIVISIBLE_BACKLOGS);
-  }
-
-  /** Searches the schema, so it is asked last. */
-  boolean canDeferProgress() {
-    return features.test(Feature.HELD_VALUES)
-        && image.schema().values().stream()
-            .anyMatch(device -> device.spec(Quality.SEQUENCE) != null);
   }
 }

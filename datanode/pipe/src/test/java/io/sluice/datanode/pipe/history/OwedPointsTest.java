@@ -46,9 +46,14 @@ class OwedPointsTest extends SiteCases {
     assertThat(plan.pipes()).containsExactly(1L);
   }
 
-  @Test
-  void aDeliveredCorrectionStaysOnDiskUntilTheGapHasPassedItsPoint() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aDeliveredCorrectionStaysOnDiskUntilTheGapHasPassedItsPoint(boolean collects)
+      throws Exception {
     open(LIVE);
+    if (collects) {
+      plant.progress(OVEN);
+    }
     plant.noise("root.db0.mill", 30_000);
     Plant.Write wrong = plant.noise(OVEN, 1_000);
     site.edge.flush();
