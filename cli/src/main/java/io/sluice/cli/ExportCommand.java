@@ -115,6 +115,9 @@ final class ExportCommand implements Callable<Integer> {
       if (!(answer instanceof Answer.Rows withRows)) {
         return failed("the statement was executed, but it returns no rows to export");
       }
+      if (!withRows.note().isEmpty()) {
+        cli.console().err().println("Note: " + withRows.note());
+      }
       try (ResultRows rows = withRows.rows();
           ExportTarget to = toStandardOutput() ? standardOutput() : ExportTarget.file(target)) {
         if (format == ExportFormat.TSFILE) {

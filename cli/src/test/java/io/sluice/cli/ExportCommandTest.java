@@ -204,6 +204,17 @@ class ExportCommandTest {
   }
 
   @Test
+  void aNoteGoesToStandardError() throws Exception {
+    from.answer("q", EVERYTHING);
+    from.note("Use HOLD.");
+
+    assertThat(export("q")).isZero();
+
+    assertThat(console.err()).contains("Note: Use HOLD.");
+    assertThat(file).content().doesNotContain("HOLD");
+  }
+
+  @Test
   void namesTypesAndZoneStandInTheFile() throws Exception {
     from.answer(
         "q",

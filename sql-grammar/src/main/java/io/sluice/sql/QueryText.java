@@ -1,6 +1,7 @@
 package io.sluice.sql;
 
 import io.sluice.sql.grammar.SqlGrammar;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.antlr.v4.runtime.CharStream;
@@ -66,19 +67,20 @@ public final class QueryText {
 
   /** Adds ALIGN BY DEVICE, and removes GROUP BY LEVEL if that is the only grouping. */
   public QueryText byDevice() {
-    String before =
-        descendants(select, SqlGrammar.GroupByContext.class)
-            .filter(
-                one ->
-                    one.grouping().size() == 1
-                        && one.grouping(0) instanceof SqlGrammar.ByLevelContext)
-            .findAny()
-            .map(
-                one ->
-                    text.substring(0, start(one)).stripTrailing()
-                        + text.substring(end(one), end(select)))
-            .orElse(text.substring(0, end(select)));
-    return new QueryText(before + " ALIGN BY DEVICE" + text.substring(end(select)));
+    QueryText rest =
+        replaced(
+            Stream.concat(
+                    descendants(select, SqlGrammar.GroupByContext.class)
+                        .filter(
+                            one ->
+                                one.grouping().size() == 1
+                                    && one.grouping(0) instanceof SqlGrammar.ByLevelContext),
+                    descendants(select, SqlGrammar.AlignContext.class))
+                .sorted(Comparator.comparingInt(this::start))
+                .toList(),
+            "");
+    int end = rest.end(rest.select);
+    return of(rest.text.substring(0, end) + " ALIGN BY DEVICE" + rest.text.substring(end));
   }
 
   /** Replaces the ORDER BY clause. */

@@ -148,15 +148,21 @@ public final class ServerConnection implements AutoCloseable {
       requireSuccess(response.getStatus());
       return response.isSetColumns()
           ? rows(statement, response, zone)
-          : new Answer.Done(Objects.toString(response.getStatus().getMessage(), ""));
+          : new Answer.Done(noteOf(response));
     } catch (TException e) {
       throw new UnreachableException("the connection to " + address + " broke: " + reason(e), e);
     }
   }
 
+  /** IoTDB confirms every success with a text. */
+  private static String noteOf(TSExecuteStatementResp response) {
+    String message = Objects.toString(response.getStatus().getMessage(), "");
+    return message.equals("Execute successfully") ? "" : message;
+  }
+
   private Answer.Rows rows(String statement, TSExecuteStatementResp response, ZoneId zone) {
     return new Answer.Rows(
-        Objects.toString(response.getStatus().getMessage(), ""),
+        noteOf(response),
         new ResultRows(
             new IoTDBRpcDataSet(
                 statement,

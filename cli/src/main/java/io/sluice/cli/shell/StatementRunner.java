@@ -16,7 +16,6 @@ import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 
@@ -28,9 +27,6 @@ import java.util.regex.Pattern;
 public final class StatementRunner implements AutoCloseable {
   /** The answer to a LOAD of files says which of them were skipped. */
   private static final Pattern LOAD = Pattern.compile("(?i)\\s*LOAD\\s*['\"]");
-
-  /** What Sluice and IoTDB send with a success that needs no comment. */
-  private static final Set<String> NO_NOTE = Set.of("", "Execute successfully");
 
   /** After how many rows a long table checks whether its reader is still there. */
   private static final int ROWS_BETWEEN_CHECKS = 1_000;
@@ -175,7 +171,7 @@ public final class StatementRunner implements AutoCloseable {
 
   /** Prints the summary of a LOAD as its result, and other notes where scripts do not read them. */
   private void printNote(String statement, String note) {
-    if (NO_NOTE.contains(note)) {
+    if (note.isEmpty()) {
       return;
     }
     if (LOAD.matcher(statement).lookingAt()) {

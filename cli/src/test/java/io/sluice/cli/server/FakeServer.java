@@ -60,6 +60,7 @@ public final class FakeServer implements AutoCloseable {
   private volatile String password = "root";
   private volatile String precision = "ms";
   private volatile TSStatus tabletRefusal;
+  private String note = "";
 
   public FakeServer() throws Exception {
     socket = new ServerSocket();
@@ -124,6 +125,11 @@ public final class FakeServer implements AutoCloseable {
           shown.stream().map(n -> blocks.types().get(blocks.names().indexOf(n)).name()).toList());
       blocks.names().forEach(n -> response.putToColumnNameIndexMap(n, blocks.names().indexOf(n)));
     }
+  }
+
+  /** Sends a text with every later success. */
+  public synchronized void note(String text) {
+    note = text;
   }
 
   public void refuse(String statement, int code, String text) {
@@ -207,7 +213,7 @@ public final class FakeServer implements AutoCloseable {
 
   private synchronized TSExecuteStatementResp execute(TSExecuteStatementReq request) {
     statements.add(request.getStatement());
-    TSStatus ok = new TSStatus(OK).setMessage("");
+    TSStatus ok = new TSStatus(OK).setMessage(note);
     Object answer =
         request.getStatement().equals("SELECT ALL")
             ? allPoints()

@@ -38,13 +38,13 @@ class SqlExamplesIT {
 
   /** Lines of the client's output that the pages omit. */
   private static final Pattern OMITTED =
-      Pattern.compile(
-          "It costs |Note: |Total line number = |Msg: The statement is executed successfully");
+      Pattern.compile("It costs |Total line number = |Msg: The statement is executed successfully");
 
   private record Execution(boolean succeeded, String output) {}
 
   @ParameterizedTest
-  @ValueSource(strings = {"reference/sql", "reference/functions", "ingest/held-values", "ingest/recipes"})
+  @ValueSource(
+      strings = {"reference/sql", "reference/functions", "ingest/held-values", "ingest/recipes"})
   void examplesPrintWhatThePageShows(String name) throws Exception {
     Path path = Build.root().resolve("docs/" + name + ".md");
     String page = Files.readString(path);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.status.StatusException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -142,8 +143,22 @@ class HeldSummariesTest {
         "CREATE CQ q BEGIN SELECT time_integral(running) INTO root.s.d(h) FROM root.r.plc.p %sGROUP BY (1h) END";
 
     assertThat(db.note(create.formatted("")))
-        .endsWith("recorded as unknown. Drop the query, and use: " + create.formatted("HOLD "));
+        .contains("recorded as unknown.")
+        .endsWith(" Drop the query, and use: " + create.formatted("HOLD "));
     db.run("DROP CQ q");
     assertThat(db.note(create.formatted("HOLD "))).isEmpty();
+  }
+
+  @Test
+  void aSuggestedStatementFitsItsTargets() throws Exception {
+    for (String series : List.of("a.v", "a.i", "b.v", "b.i")) {
+      insert(series, "(@0, 2)");
+    }
+    String fixed =
+        "CREATE CQ q BEGIN SELECT avg(v * i) INTO root.s.g(w, x, y, z) FROM root.r.* GROUP BY (1h) END";
+    assertThat(db.note(fixed)).contains("of every device").doesNotContainIgnoringCase("use: ");
+
+    String copy = "SELECT v INTO root.t.${2}(::) FROM root.r.* WHERE i > 1";
+    assertThat(db.note(copy)).endsWith("Use: " + copy + " ALIGN BY DEVICE");
   }
 }

@@ -141,7 +141,12 @@ final class Summaries implements AutoCloseable {
 
   /** Executes a statement and returns its note. */
   String note(String statement) throws StatusException {
-    return ((StatementResult.Done) execute(statement)).note();
+    StatementResult result = execute(statement);
+    if (result instanceof StatementResult.Rows rows) {
+      rows.blocks().close();
+      return rows.note();
+    }
+    return ((StatementResult.Done) result).note();
   }
 
   /** Executes statements, in which {@code @5} stands for second 5 of the test. */

@@ -47,9 +47,12 @@ class QueryNotesTest {
       quoteCharacter = '"',
       textBlock =
           """
-          select avg(kw) from root.c.p where running and time < 9000; kw and running rarely; 4.142857142857143
-          select time_integral(kw * setpoint, 'method'='step') from root.c.p where time < 4000; kw and setpoint rarely; 450.0
-          select time_integral(case when running then kw else 0 end) from root.c.* where time < 9000 align by device; running and kw rarely; root.c.p,29.0
+          select avg(kw) from root.c.p where running and time < 9000; kw and running share only; 4.142857142857143
+          select time_integral(kw * setpoint, 'method'='step') from root.c.p where time < 4000; kw and setpoint share only; 450.0
+          select time_integral(case when running then kw else 0 end) from root.c.* where time < 9000 align by device; running and kw share only; root.c.p,29.0
+          select time_integral(running) from root.c.p where running and time >= 0 and time < 30000; the condition is false; 8.0
+          select p1.Temp + p2.Temp from root.a where time <= 1; root.a.p1.Temp and root.a.p2.Temp; null / 130.0
+          select Temp from root.a.* where Temp > 100 align by time limit 5; matches 2 series; root.a.p1,130.0
           select Temp from root.a.* where Temp > 100; matches 2 series; root.a.p1,130.0
           select max_value(Temp) from root.a.* having max_value(Temp) > 100; in HAVING matches 2; root.a.p1,130.0
           select sum(volts * amps) from root.a.* group by level = 1; combines volts of each device with amps; root.a.p1,12000.0 / root.a.p2,600.0
@@ -88,8 +91,11 @@ class QueryNotesTest {
           select Temp from root.a.p1 where nothing > 1; SHOW TIMESERIES root.a.p1.**
           select avg(Temp) as t from root.a.p1 where t > 1; HAVING
           select Temp from root.a.p1 where *s > 1; with OR
+          select Temp from root.a.* where root.a.*.Temp > 1; wildcard into FROM
+          select Temp from root.a.* where root.a.*.Temp > 1 align by device; wildcard into FROM
+          select diff(kw) from root.c.p order by device, time desc limit 2 align by device; ascending order
           select kw from root.c.p order by null; with AS
-          select avg(kw) from root.c.p group by ([4000, 10000), 2s) fill(linear); Start the range
+          select avg(kw) from root.c.p group by ([4000, 10000), 2s) fill(linear); Start the range at 1970-01-01T00:00:03
           """)
   void givesAdviceIfNoStatementFits(String sql, String advice) throws StatusException {
     assertThat(note(sql)).contains(advice).doesNotContain("Use: ");
@@ -105,6 +111,12 @@ class QueryNotesTest {
         "select kw, setpoint from root.c.p where kw > 1 or setpoint > 1",
         "select kw from root.c.p where setpoint is null",
         "select case when kw is null then setpoint else kw end from root.c.p",
+        "select avg(kw) from root.c.p where setpoint is null or setpoint = 0",
+        "select kw + case when setpoint is null then 0 else setpoint end from root.c.p",
+        "select count(kw), time_weighted_avg(kw) from root.c.p group by ([4000, 10000), 2s) fill(previous)",
+        "select max_value(kw) from root.c.p group by ([4000, 10000), 2s) having count(kw) > 0 fill(previous)",
+        "select kw from root.c.p order by time desc fill(previous)",
+        "select time_integral(running) from root.g.p where time < 1000 or time >= 20000 and time < 30000",
         "select count_time(*) from root.c.p",
         "select volts * amps from root.a.p1 where Temp > 1",
         "select volts * amps from root.a.* where Temp > 1 align by device",

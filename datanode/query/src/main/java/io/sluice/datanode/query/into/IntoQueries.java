@@ -55,6 +55,11 @@ public final class IntoQueries {
     return new ContinuousCopies(queries, regions, writer, zone, memory);
   }
 
+  /** Fails if the targets of a statement do not fit its columns. */
+  public static void requireFit(SelectInto statement, SelectedRows source) throws StatusException {
+    copies(statement, source, QueryMemory.unlimited());
+  }
+
   static List<Copy> copies(SelectInto statement, SelectedRows source, QueryMemory.Share memory)
       throws StatusException {
     List<ResultColumn> columns = source.rows().columns();

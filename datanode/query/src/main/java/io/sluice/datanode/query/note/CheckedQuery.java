@@ -1,5 +1,6 @@
 package io.sluice.datanode.query.note;
 
+import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.TimeRange;
@@ -27,33 +28,30 @@ import org.apache.tsfile.read.common.block.TsBlock;
  * @param now the timestamp of the start of the statement
  */
 record CheckedQuery(
-    Select select, Use use, SelectedSeries series, Queries queries, TimeBase timeBase, long now) {
-  /** What happens to the rows. */
-  enum Use {
-    RETURNED,
-    STORED,
-    CONTINUOUS
-  }
-
-  List<SelectedSeries.Found> seriesOf(Expression.Path path) {
+    Select select,
+    boolean continuous,
+    SelectedSeries series,
+    Queries queries,
+    TimeBase timeBase,
+    long now) {
+  Stream<SelectedSeries.Found> seriesOf(Expression.Path path) {
     return seriesOf(select.prefixes(), path);
   }
 
-  List<SelectedSeries.Found> seriesOf(List<List<String>> prefixes, Expression.Path path) {
-    return Paths.patterns(prefixes, path).stream()
-        .flatMap(pattern -> series.matching(pattern).stream())
-        .distinct()
-        .toList();
+  Stream<SelectedSeries.Found> seriesOf(List<List<String>> prefixes, Expression.Path path) {
+    return Paths.patterns(prefixes, path).stream().flatMap(series::search).distinct();
   }
 
   /** Returns at most some of the series of some expressions. */
   List<SelectedSeries.Found> seriesOf(Stream<Expression> expressions, int most) {
-    return expressions
-        .flatMap(Paths::in)
-        .flatMap(path -> seriesOf(path).stream())
-        .distinct()
-        .limit(most)
-        .toList();
+    return expressions.flatMap(Paths::in).flatMap(this::seriesOf).distinct().limit(most).toList();
+  }
+
+  /** Returns the paths of FROM that are evaluated together with a series. */
+  List<List<String>> prefixesOf(SelectedSeries.Found one) {
+    return select.byDevice()
+        ? List.of(PathPattern.split(one.series().device()))
+        : select.prefixes();
   }
 
   Stream<Expression> columns() {
@@ -62,7 +60,7 @@ record CheckedQuery(
 
   /** Returns the times that the query reads. Those of a continuous query have no limits. */
   TimeRange times() {
-    if (use == Use.CONTINUOUS) {
+    if (continuous) {
       return TimeRange.ALL;
     }
     return select.groupBy().rows() instanceof GroupBy.Windows windows

@@ -3,7 +3,10 @@ package io.sluice.datanode.query.note;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.TimeRange;
+import io.sluice.datanode.query.Paths;
 import io.sluice.datanode.query.Queries;
+import io.sluice.datanode.query.SelectedRows;
+import io.sluice.datanode.query.into.IntoQueries;
 import io.sluice.datanode.query.plan.SelectedSeries;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.sql.QueryText;
@@ -50,17 +53,23 @@ public record QueryNotes(Queries queries, TimeBase timeBase, Instant now) {
     SelectedSeries series = queries.seriesOf(select);
     return queries
         .select(select, series, timeBase.zone(), memory)
-        .withNote(on(select, series, sql));
+        .withNote(on(select, /* continuous= */ false, series, sql));
   }
 
   /** Returns the note on a valid SELECT INTO or CREATE CONTINUOUS QUERY, or an empty text. */
   public String on(Statement statement, String sql) {
-    return on(statement, null, sql);
+    Select select = intoOf(statement).orElseThrow().query();
+    return on(select, statement instanceof ContinuousQueryStatement.Create, null, sql);
   }
 
-  private String on(Statement statement, SelectedSeries series, String sql) {
+  /** Finds the series unless they are given. */
+  private String on(Select select, boolean continuous, SelectedSeries series, String sql) {
+    if (sql.length() > CHECKED_CHARS_MAX) {
+      return "";
+    }
     try {
-      return sql.length() > CHECKED_CHARS_MAX ? "" : noteOn(checked(statement, series), sql);
+      return noteOn(
+          checked(select, continuous, series == null ? queries.seriesOf(select) : series), sql);
     } catch (StatusException | RuntimeException e) {
       LOG.debug("Could not check a query for mistakes", e);
       return "";
@@ -77,18 +86,28 @@ public record QueryNotes(Queries queries, TimeBase timeBase, Instant now) {
         break;
       }
       sentences.add(doubt.get().problem());
-      Optional<Replacement> next = replacement(doubt.get(), latest.sql(), sentences);
+      Optional<Replacement> next = replacement(doubt.get(), latest, sentences);
       if (next.isEmpty()) {
         break;
       }
       latest = next.get();
     }
     if (!latest.sql().equals(sql)) {
-      sentences.add(
-          (given.use() == CheckedQuery.Use.CONTINUOUS ? "Drop the query, and use: " : "Use: ")
-              + latest.sql());
+      sentences.addAll(sideEffects(given.select(), latest.query().select()));
+      sentences.add((given.continuous() ? "Drop the query, and use: " : "Use: ") + latest.sql());
     }
     return String.join(" ", sentences);
+  }
+
+  private static List<String> sideEffects(Select given, Select suggested) {
+    List<String> sentences = new ArrayList<>();
+    if (given.hold() == null && suggested.hold() != null) {
+      sentences.add("With HOLD, a value lasts until its next point.");
+    }
+    if (!given.groupBy().levels().equals(suggested.groupBy().levels())) {
+      sentences.add("Instead of LEVEL, each device gets its own result.");
+    }
+    return sentences;
   }
 
   private static Optional<Doubt> firstDoubt(CheckedQuery query) throws StatusException {
@@ -104,21 +123,15 @@ public record QueryNotes(Queries queries, TimeBase timeBase, Instant now) {
   }
 
   /** Returns the result of the first remedy that works, or else adds the advice. */
-  private Optional<Replacement> replacement(Doubt doubt, String sql, List<String> sentences) {
+  private Optional<Replacement> replacement(
+      Doubt doubt, Replacement latest, List<String> sentences) {
     String obstacle = "";
-    for (UnaryOperator<QueryText> remedy :
-        sql.length() > STATEMENT_CHARS_MAX
-            ? List.<UnaryOperator<QueryText>>of()
-            : doubt.remedies()) {
+    List<UnaryOperator<QueryText>> remedies =
+        latest.sql().length() > STATEMENT_CHARS_MAX ? List.of() : doubt.remedies();
+    for (UnaryOperator<QueryText> remedy : remedies) {
       try {
-        String changed = remedy.apply(QueryText.of(sql)).toString();
-        CheckedQuery query = checked(SqlParser.parse(changed, timeBase, now), null);
-        Select planned = query.select().within(new TimeRange(0, 0));
-        queries
-            .select(planned, query.series(), timeBase.zone(), QueryMemory.unlimited())
-            .blocks()
-            .close();
-        return Optional.of(new Replacement(changed, query));
+        return Optional.of(
+            planned(remedy.apply(QueryText.of(latest.sql())).toString(), latest.query()));
       } catch (StatusException | SqlException e) {
         // These messages name the alternative.
         obstacle = e.getMessage().contains("HOLD") ? " " + e.getMessage() : obstacle;
@@ -128,24 +141,42 @@ public record QueryNotes(Queries queries, TimeBase timeBase, Instant now) {
     return Optional.empty();
   }
 
-  /** Finds the series unless they are given. */
-  private CheckedQuery checked(Statement statement, SelectedSeries given) throws StatusException {
-    Select select;
-    CheckedQuery.Use use;
-    if (statement instanceof ContinuousQueryStatement.Create create) {
-      select = create.query().query();
-      use = CheckedQuery.Use.CONTINUOUS;
-    } else if (statement instanceof SelectInto into) {
-      select = into.query();
-      use = CheckedQuery.Use.STORED;
-    } else {
-      select = (Select) statement;
-      use = CheckedQuery.Use.RETURNED;
+  /** Fails as the changed statement would before its first row. */
+  private Replacement planned(String sql, CheckedQuery before)
+      throws StatusException, SqlException {
+    Statement statement = SqlParser.parse(sql, timeBase, now);
+    Optional<SelectInto> into = intoOf(statement);
+    Select select = into.map(SelectInto::query).orElseGet(() -> (Select) statement);
+    SelectedSeries series = before.series();
+    if (!Paths.of(select).equals(Paths.of(before.select()))) {
+      series = queries.seriesOf(select);
+    } else if (select.hold() != null && before.select().hold() == null) {
+      series = queries.held(series);
     }
-    SelectedSeries series = given == null ? queries.seriesOf(select) : given;
+    Select instant = select.within(new TimeRange(0, 0));
+    QueryMemory.Share memory = QueryMemory.unlimited();
+    if (into.isPresent()) {
+      SelectedRows source = queries.continued(instant, series, timeBase.zone(), memory);
+      source.rows().blocks().close();
+      IntoQueries.requireFit(into.get(), source);
+    } else {
+      queries.select(instant, series, timeBase.zone(), memory).blocks().close();
+    }
+    return new Replacement(sql, checked(select, before.continuous(), series));
+  }
+
+  private static Optional<SelectInto> intoOf(Statement statement) {
+    if (statement instanceof ContinuousQueryStatement.Create create) {
+      return Optional.of(create.query());
+    }
+    return statement instanceof SelectInto into ? Optional.of(into) : Optional.empty();
+  }
+
+  private CheckedQuery checked(Select select, boolean continuous, SelectedSeries series)
+      throws StatusException {
     return new CheckedQuery(
         queries.resolved(select),
-        use,
+        continuous,
         series,
         queries,
         timeBase,

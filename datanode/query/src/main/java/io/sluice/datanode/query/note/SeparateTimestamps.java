@@ -1,6 +1,5 @@
 package io.sluice.datanode.query.note;
 
-import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.value.Quality;
 import io.sluice.datanode.query.Paths;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
 
 /** Finds series that a query combines although they rarely have points at the same time. */
@@ -68,23 +68,23 @@ final class SeparateTimestamps {
     if (own.isEmpty() || all.size() < 2) {
       return Stream.empty();
     }
-    return query.seriesOf(own.get(0)).stream()
+    return query
+        .seriesOf(own.get(0))
         .filter(first -> !Quality.isReserved(first.key().measurement()))
         .limit(SAMPLES_MAX)
         .map(first -> new Combination(seriesWith(first, own), seriesWith(first, all)))
-        .filter(one -> one.all().size() > 1);
+        .filter(one -> one.all().size() > 1)
+        .filter(one -> one.all().stream().noneMatch(series -> series.type() == TSDataType.BLOB));
   }
 
   /** Returns a series of the first path, and one of each other path that goes with it. */
   private List<SelectedSeries.Found> seriesWith(
       SelectedSeries.Found first, List<Expression.Path> paths) {
-    List<List<String>> prefixes =
-        select.byDevice() ? List.of(PathPattern.split(first.series().device())) : select.prefixes();
     return Stream.concat(
             Stream.of(first),
             paths.stream()
                 .skip(1)
-                .flatMap(path -> query.seriesOf(prefixes, path).stream().limit(1)))
+                .flatMap(path -> query.seriesOf(query.prefixesOf(first), path).limit(1)))
         .distinct()
         .toList();
   }
@@ -95,10 +95,17 @@ final class SeparateTimestamps {
       return Paths.in(expression);
     } else if (expression == null || expression instanceof Expression.IsNull) {
       return Stream.empty();
+    } else if (isNullSafe(expression)) {
+      return Stream.empty();
     } else if (acceptsNulls(expression) && Paths.in(expression).distinct().count() > 1) {
       return Stream.empty();
     }
     return expression.parts().stream().flatMap(SeparateTimestamps::required);
+  }
+
+  private static boolean isNullSafe(Expression expression) {
+    return (expression instanceof Expression.Or || expression instanceof Expression.Case)
+        && Expression.flatten(expression).anyMatch(Expression.IsNull.class::isInstance);
   }
 
   private static boolean acceptsNulls(Expression expression) {
@@ -106,9 +113,6 @@ final class SeparateTimestamps {
       return call.name().equalsIgnoreCase("concat")
           || CountTime.is(call)
           || !(ScalarFunctions.ofRows(call.name()) || AggregateCalls.is(call));
-    }
-    if (expression instanceof Expression.Case) {
-      return Expression.flatten(expression).anyMatch(Expression.IsNull.class::isInstance);
     }
     return expression instanceof Expression.Or || expression instanceof Expression.UserAggregate;
   }
@@ -128,19 +132,21 @@ final class SeparateTimestamps {
         }
       }
     }
-    if (2 * complete >= own) {
+    if (own == 0 || 2 * complete > own) {
       return Optional.empty();
     }
     return Optional.of(
         Doubt.ofHeldValues(
-            "%s rarely have points at the same time (%d of %d examined rows), but the query combines them only at equal timestamps."
-                .formatted(
-                    combination.all().stream()
-                        .limit(3)
-                        .map(one -> one.key().measurement())
-                        .collect(Collectors.joining(" and ")),
-                    complete,
-                    own)));
+            "%s share only %d of %d examined timestamps, but the query combines them only at equal ones."
+                .formatted(names(combination.all()), complete, own)));
+  }
+
+  private static String names(List<SelectedSeries.Found> series) {
+    boolean oneDevice = series.stream().map(one -> one.key().device()).distinct().count() == 1;
+    return series.stream()
+        .limit(3)
+        .map(one -> oneDevice ? one.key().measurement() : one.key().path())
+        .collect(Collectors.joining(" and "));
   }
 
   /** Returns how many of the first columns have a value. */

@@ -8,7 +8,9 @@ import io.sluice.sql.expression.ExpressionText;
 import io.sluice.sql.expression.Literal;
 import io.sluice.sql.statement.Fill;
 import io.sluice.sql.statement.Select;
+import io.sluice.sql.statement.Slice;
 import io.sluice.sql.statement.SortKey;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -64,8 +66,12 @@ record SortKeys(CheckedQuery query) {
             .filter(name -> ScalarFunctions.ofRows(name) && ScalarFunctions.needsOtherRows(name))
             .findFirst();
     // ALIGN BY DEVICE computes in ascending order, and then sorts by time.
-    UnaryOperator<QueryText> sortedLast =
-        select.byDevice() ? text -> text.orderedBy("TIME DESC, DEVICE") : QueryText::byDevice;
+    List<UnaryOperator<QueryText>> remedies = new ArrayList<>();
+    if (!select.byDevice()) {
+      remedies.add(QueryText::byDevice);
+    } else if (select.rows().equals(Slice.ALL)) {
+      remedies.add(text -> text.orderedBy("TIME DESC, DEVICE"));
+    }
     String advice = "Use ascending order, and reverse the rows in the client.";
     if (difference.isPresent()) {
       return Optional.of(
@@ -74,14 +80,20 @@ record SortKeys(CheckedQuery query) {
                   + difference.get()
                   + " compares each value with the later one.",
               advice,
-              List.of(sortedLast)));
+              remedies));
     }
+    if (!(select.fill() instanceof Fill.Previous) || isOneSeries()) {
+      return Optional.empty();
+    }
+    remedies.add(0, QueryText::held);
     return Optional.of(
-            new Doubt(
-                "In descending order, FILL(PREVIOUS) takes the later value.",
-                advice,
-                List.of(QueryText::held, sortedLast)))
-        .filter(doubt -> select.fill() instanceof Fill.Previous);
+        new Doubt("In descending order, FILL(PREVIOUS) takes the later value.", advice, remedies));
+  }
+
+  /** The rows of one series have no nulls. */
+  private boolean isOneSeries() {
+    return query.columns().allMatch(Expression.Path.class::isInstance)
+        && query.seriesOf(query.columns(), 2).size() < 2;
   }
 
   private boolean isComputedDescending() {

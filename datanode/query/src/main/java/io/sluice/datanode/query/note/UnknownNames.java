@@ -50,9 +50,9 @@ record UnknownNames(CheckedQuery query) {
 
   /** With ALIGN BY DEVICE, the devices can be anywhere below the paths of FROM. */
   private boolean exists(Expression.Path path) {
-    return !query.seriesOf(path).isEmpty()
+    return query.seriesOf(path).findAny().isPresent()
         || (query.select().byDevice()
-            && !query.seriesOf(List.of(List.of("root", "**")), path).isEmpty());
+            && query.seriesOf(List.of(List.of("root", "**")), path).findAny().isPresent());
   }
 
   /** Returns the path as it is spelled, if only the case of its last node is wrong. */

@@ -22,10 +22,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
 
-/** Finds an integral without HOLD that counts a recorded gap or the future. */
+/** Finds an integral without HOLD that counts a recorded gap, the future, or a rejected state. */
 record UnknownTime(CheckedQuery query) {
   private static final Set<String> FUNCTIONS = Set.of("time_integral", "time_weighted_avg");
   private static final int SERIES_MAX = 100;
@@ -53,6 +54,16 @@ record UnknownTime(CheckedQuery query) {
       return Optional.empty();
     }
     String name = calls.get(0).name();
+    Expression where = query.select().where();
+    if (query.seriesOf(Stream.ofNullable(where), SERIES_MAX).stream()
+        .anyMatch(one -> one.type() == TSDataType.BOOLEAN)) {
+      return Optional.of(
+          Doubt.ofHeldValues(name + " also counts the time in which the condition is false."));
+    }
+    if (Expression.flatten(where).anyMatch(Expression.Time.class::isInstance)) {
+      // Several time ranges may omit the gaps.
+      return Optional.empty();
+    }
     long present = query.timeBase().precision().ticks(PRESENT);
     TimeRange times = query.times();
     boolean reachesEnd =
@@ -69,7 +80,7 @@ record UnknownTime(CheckedQuery query) {
     List<SelectedSeries.Found> withGaps =
         held.all().stream().filter(one -> held.withGaps(List.of(one)).size() > 1).toList();
     Optional<SelectedSeries.Found> found =
-        query.use() == CheckedQuery.Use.CONTINUOUS
+        query.continuous()
             ? withGaps.stream().findFirst()
             : firstWithGap(
                 held.only(withGaps),
@@ -95,7 +106,7 @@ record UnknownTime(CheckedQuery query) {
     Expression value = call.arguments().get(0);
     boolean isBoolean =
         value instanceof Expression.Path path
-            ? query.seriesOf(path).stream().anyMatch(one -> one.type() == TSDataType.BOOLEAN)
+            ? query.seriesOf(path).anyMatch(one -> one.type() == TSDataType.BOOLEAN)
             : !(value instanceof Expression.Arithmetic
                 || value instanceof Expression.Negative
                 || value instanceof Expression.Call

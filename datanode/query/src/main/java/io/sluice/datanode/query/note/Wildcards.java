@@ -1,22 +1,24 @@
 package io.sluice.datanode.query.note;
 
+import io.sluice.common.path.PathPattern;
 import io.sluice.datanode.query.Paths;
 import io.sluice.datanode.query.plan.AggregateCalls;
 import io.sluice.sql.QueryText;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.expression.ExpressionText;
 import io.sluice.sql.statement.Select;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Finds conditions and expressions that combine the series of different devices. */
 record Wildcards(CheckedQuery query) {
+  private static final String ADVICE =
+      "Put the wildcard into FROM, and add ALIGN BY DEVICE or HOLD.";
+
   Optional<Doubt> check() {
     Select select = query.select();
-    if (select.byDevice() || select.hold() != null) {
+    if (select.hold() != null || query.series().all().isEmpty()) {
       return Optional.empty();
     }
     // The groups of LEVEL and TAGS make one value of each aggregate.
@@ -27,6 +29,7 @@ record Wildcards(CheckedQuery query) {
             () ->
                 query
                     .columns()
+                    .filter(column -> !select.byDevice())
                     .flatMap(
                         column ->
                             grouped
@@ -37,20 +40,25 @@ record Wildcards(CheckedQuery query) {
   }
 
   private Optional<Doubt> inCondition(String clause, Expression condition) {
+    List<List<String>> prefixes = query.prefixesOf(query.series().all().get(0));
     return Paths.in(condition)
-        .filter(path -> query.seriesOf(path).size() > 1)
+        .filter(path -> query.seriesOf(prefixes, path).limit(2).count() > 1)
         .findFirst()
         .map(
             path ->
                 doubt(
                     "%s in %s matches %d series, and a row is kept only if the condition is true for all of them at once."
-                        .formatted(ExpressionText.of(path), clause, query.seriesOf(path).size()),
-                    path));
+                        .formatted(
+                            ExpressionText.of(path),
+                            clause,
+                            query.seriesOf(prefixes, path).count()),
+                    List.of(path)));
   }
 
   private Optional<Doubt> inProduct(Expression expression) {
+    List<Expression.Path> paths = Paths.in(expression).toList();
     List<Expression.Path> several =
-        Paths.in(expression).filter(this::hasSeveralDevices).limit(2).toList();
+        paths.size() < 2 ? paths : paths.stream().filter(this::hasSeveralDevices).limit(2).toList();
     if (several.size() < 2) {
       return Optional.empty();
     }
@@ -58,31 +66,23 @@ record Wildcards(CheckedQuery query) {
         doubt(
             "The query combines %s of each device with %s of every device."
                 .formatted(ExpressionText.of(several.get(0)), ExpressionText.of(several.get(1))),
-            several.get(0)));
+            several));
   }
 
   private boolean hasSeveralDevices(Expression.Path path) {
-    return query.seriesOf(path).stream()
-            .map(one -> one.series().device())
-            .distinct()
-            .limit(2)
-            .count()
-        > 1;
+    return query.seriesOf(path).map(one -> one.series().device()).distinct().limit(2).count() > 1;
   }
 
-  private Doubt doubt(String problem, Expression.Path path) {
-    if (!hasSeveralDevices(path)) {
+  /** ALIGN BY DEVICE and HOLD separate only the matches of FROM. */
+  private Doubt doubt(String problem, List<Expression.Path> paths) {
+    if (!hasSeveralDevices(paths.get(0))) {
       return new Doubt(
           problem,
           "If one of them is enough, name each, and join the conditions with OR.",
           List.of());
     }
-    List<UnaryOperator<QueryText>> remedies = new ArrayList<>();
-    if (query.use() == CheckedQuery.Use.RETURNED) {
-      remedies.add(QueryText::byDevice);
-    }
-    remedies.add(QueryText::held);
+    boolean inFrom = paths.stream().noneMatch(path -> PathPattern.of(path.nodes()).hasWildcard());
     return new Doubt(
-        problem, "Put the wildcard into FROM, and add ALIGN BY DEVICE or HOLD.", remedies);
+        problem, ADVICE, inFrom ? List.of(QueryText::byDevice, QueryText::held) : List.of());
   }
 }

@@ -181,12 +181,13 @@ public final class SelectedSeries {
 
   /** The series that match one of the query's patterns, in the order of {@link #all}. */
   public List<Found> matching(PathPattern pattern) {
-    if (asked.equals(List.of(pattern))) {
-      return all;
-    }
+    return asked.equals(List.of(pattern)) ? all : search(pattern).toList();
+  }
+
+  /** The same for a caller that may need only the first ones. */
+  public Stream<Found> search(PathPattern pattern) {
     if (!pattern.hasWildcard()) {
-      Found one = byPath.get(pattern.toString());
-      return one == null ? List.of() : List.of(one);
+      return Stream.ofNullable(byPath.get(pattern.toString()));
     }
     List<String> fixed = pattern.fixedNodes();
     List<Found> candidates =
@@ -196,8 +197,7 @@ public final class SelectedSeries {
             : all;
     return candidates.stream()
         .filter(one -> one.series().matchedBy(pattern))
-        .filter(one -> gaps == null || !recordsGaps(one) || namesGaps(pattern))
-        .toList();
+        .filter(one -> gaps == null || !recordsGaps(one) || namesGaps(pattern));
   }
 
   /** The matches of all patterns, pattern by pattern; a series that several match is repeated. */
