@@ -133,8 +133,7 @@ public record QueryNotes(Queries queries, TimeBase timeBase, Instant now) {
         return Optional.of(
             planned(remedy.apply(QueryText.of(latest.sql())).toString(), latest.query()));
       } catch (StatusException | SqlException e) {
-        // These messages name the alternative.
-        obstacle = e.getMessage().contains("HOLD") ? " " + e.getMessage() : obstacle;
+        obstacle = doubt.showsRefusal() ? " " + e.getMessage() : "";
       }
     }
     sentences.add(doubt.advice() + obstacle);
