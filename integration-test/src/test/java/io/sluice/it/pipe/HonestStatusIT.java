@@ -114,6 +114,8 @@ class HonestStatusIT {
     eventually(() -> assertThat(column(edge, "SHOW PIPES", "Message")).containsExactly("WARN"));
 
     run(edge, "DROP CQ rare", "ALTER PIPE p FROM (SELECT plant.** FROM root)");
+    // A new priority would start the transfer of this history again.
+    eventually(() -> assertThat(receivedPoints()).isEqualTo(4));
     run(edge, "ALTER PIPESINK cloud (priority='root.plant.alarm.**, root.plant.d')");
     eventually(
         () ->
