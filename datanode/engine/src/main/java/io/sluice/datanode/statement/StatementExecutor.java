@@ -291,31 +291,22 @@ public final class StatementExecutor {
       throws StatusException {
     Optional<String> action = AuditedStatements.describe(statement, sql);
     return action.isEmpty()
-        ? executeWithNote(sql, statement, context)
-        : context.audit().call(action.get(), () -> executeWithNote(sql, statement, context));
+        ? dispatch(sql, statement, context)
+        : context.audit().call(action.get(), () -> dispatch(sql, statement, context));
   }
 
-  /** Adds the note on a query that probably misleads its author. */
-  private StatementResult executeWithNote(String sql, Statement statement, StatementContext context)
+  /** Executes a SHOW statement that this node has built, and that therefore has no text. */
+  public StatementResult execute(Statement statement, StatementContext context)
       throws StatusException {
-    if (statement instanceof Select select) {
-      return notes(statement, context).select(select, sql, context.memory());
-    } else if (statement instanceof SelectInto
-        || statement instanceof ContinuousQueryStatement.Create) {
-      QueryNotes notes = notes(statement, context);
-      return execute(statement, context).withNote(notes.on(statement, sql));
-    }
-    return execute(statement, context);
+    return dispatch("", statement, context);
   }
 
-  private QueryNotes notes(Statement statement, StatementContext context) throws StatusException {
-    UserView view = views.allowed(context.account(), StatementNeeds.of(statement, context.user()));
+  private QueryNotes notes(UserView view, StatementContext context) {
     return new QueryNotes(
         view.queries(), new TimeBase(context.zone(), regions.precision()), clock.now());
   }
 
-  /** Executes a statement that {@link #parse} has returned. */
-  public StatementResult execute(Statement statement, StatementContext context)
+  private StatementResult dispatch(String sql, Statement statement, StatementContext context)
       throws StatusException {
     if (statement instanceof UserStatement.SetPassword
         || statement instanceof ContinuousQueryStatement.Create) {
@@ -328,13 +319,15 @@ public final class StatementExecutor {
       return new StatementResult.Done(insert.note());
     }
     if (statement instanceof Select select) {
-      return view.queries().select(select, context.zone(), context.memory());
+      return notes(view, context).select(select, sql, context.memory());
     }
     if (statement instanceof Explain explain) {
       return view.queries().explain(explain, context.zone(), context.memory());
     }
     if (statement instanceof SelectInto into) {
-      return view.copies().rows(into, context.zone(), context.memory());
+      return view.copies()
+          .rows(into, context.zone(), context.memory())
+          .withNote(notes(view, context).on(into, sql));
     }
     if (statement instanceof DeleteData delete) {
       List<PathPattern> series = delete.patterns().stream().map(PathPattern::of).toList();
@@ -385,7 +378,10 @@ public final class StatementExecutor {
       return loadStatements.execute(load, view.writer(), context);
     }
     if (statement instanceof ContinuousQueryStatement continuous) {
-      return continuousQueries.execute(continuous, context, view);
+      StatementResult result = continuousQueries.execute(continuous, context, view);
+      return statement instanceof ContinuousQueryStatement.Create
+          ? result.withNote(notes(view, context).on(statement, sql))
+          : result;
     }
     if (statement instanceof ClusterStatement.Flush flush) {
       return view.databases().flush(flush);

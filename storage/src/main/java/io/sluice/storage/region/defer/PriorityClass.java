@@ -19,8 +19,8 @@ public record PriorityClass(List<PathPattern> priorities, int rank, TimeRange ti
   public static final PriorityClass ALL = bulk(List.of());
 
   /**
-   * The series in which collectors say how far their other series are complete. It belongs to no
-   * partition: its gap takes these series from the other gaps.
+   * The series in which collectors say how far their other series are complete. It is a partition
+   * of its own, and its gap takes these series from the other gaps.
    */
   public static final PriorityClass PROGRESS = new PriorityClass(List.of(), -1, TimeRange.ALL);
 

@@ -20,13 +20,7 @@ import java.util.stream.Stream;
  * <p>While a gap is unfinished, an open gap of {@link PriorityClass#PROGRESS} takes these series.
  * It sends a file only after the other gaps have.
  */
-final class ProgressRules {
-  private final Outlook outlook;
-
-  ProgressRules(Outlook outlook) {
-    this.outlook = outlook;
-  }
-
+record ProgressRules(Outlook outlook) {
   /** Returns the entry that opens or ends the gap, if one is due. */
   Optional<Deferral> change() {
     List<Gap> open = ownGaps().filter(gap -> gap.upTo() == Gap.OPEN).toList();

@@ -43,7 +43,7 @@ record CheckedQuery(
   }
 
   /** Returns at most some of the series of some expressions. */
-  List<SelectedSeries.Found> seriesOf(Stream<Expression> expressions, int most) {
+  List<SelectedSeries.Found> seriesOf(Stream<? extends Expression> expressions, int most) {
     return expressions.flatMap(Paths::in).flatMap(this::seriesOf).distinct().limit(most).toList();
   }
 
@@ -52,6 +52,15 @@ record CheckedQuery(
     return select.byDevice()
         ? List.of(PathPattern.split(one.series().device()))
         : select.prefixes();
+  }
+
+  /** Returns the calls in all clauses. */
+  Stream<Expression.Call> calls() {
+    return select
+        .expressions()
+        .flatMap(Expression::flatten)
+        .filter(Expression.Call.class::isInstance)
+        .map(Expression.Call.class::cast);
   }
 
   Stream<Expression> columns() {

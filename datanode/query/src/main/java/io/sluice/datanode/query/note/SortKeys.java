@@ -58,11 +58,9 @@ record SortKeys(CheckedQuery query) {
       return Optional.empty();
     }
     Optional<String> difference =
-        select
-            .expressions()
-            .flatMap(Expression::flatten)
-            .filter(Expression.Call.class::isInstance)
-            .map(call -> ((Expression.Call) call).name())
+        query
+            .calls()
+            .map(Expression.Call::name)
             .filter(name -> ScalarFunctions.ofRows(name) && ScalarFunctions.needsOtherRows(name))
             .findFirst();
     // ALIGN BY DEVICE computes in ascending order, and then sorts by time.

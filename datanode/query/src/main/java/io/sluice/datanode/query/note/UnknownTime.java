@@ -40,11 +40,7 @@ record UnknownTime(CheckedQuery query) {
   Optional<Doubt> check() throws StatusException {
     List<Expression.Call> calls =
         query
-            .select()
-            .expressions()
-            .flatMap(Expression::flatten)
-            .filter(Expression.Call.class::isInstance)
-            .map(Expression.Call.class::cast)
+            .calls()
             .filter(
                 call ->
                     FUNCTIONS.contains(call.name().toLowerCase(Locale.ROOT))
@@ -64,12 +60,16 @@ record UnknownTime(CheckedQuery query) {
       // Several time ranges may omit the gaps.
       return Optional.empty();
     }
+    return gapOrFuture(calls, name);
+  }
+
+  private Optional<Doubt> gapOrFuture(List<Expression.Call> calls, String name)
+      throws StatusException {
     long present = query.timeBase().precision().ticks(PRESENT);
     TimeRange times = query.times();
     boolean reachesEnd =
         times.last() != Long.MAX_VALUE && calls.stream().anyMatch(this::holdsLastValue);
-    List<SelectedSeries.Found> series =
-        query.seriesOf(calls.stream().map(call -> call), SERIES_MAX);
+    List<SelectedSeries.Found> series = query.seriesOf(calls.stream(), SERIES_MAX);
     if (reachesEnd && times.last() > query.now() + present && !series.isEmpty()) {
       return Optional.of(
           Doubt.ofHeldValues(
