@@ -1,5 +1,6 @@
 package io.sluice.cli.csv;
 
+import io.sluice.common.value.CsvQuoting;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.List;
@@ -33,34 +34,11 @@ public final class CsvWriter {
   }
 
   private static boolean hasQuotedBackslash(String text) {
-    return text != null && text.indexOf('\\') >= 0 && needsQuotes(text);
+    return text != null && text.indexOf('\\') >= 0 && CsvQuoting.needsQuotes(text);
   }
 
   private void writeField(String text, boolean quoted) throws IOException {
-    if (!quoted && !needsQuotes(text)) {
-      out.write(text);
-      return;
-    }
-    out.write('"');
-    out.write(text.replace("\"", "\"\""));
-    out.write('"');
-  }
-
-  /**
-   * Whether a text is written in quotes. Blanks at the ends are quoted for the sake of other
-   * readers.
-   */
-  public static boolean needsQuotes(String text) {
-    if (text.isEmpty() || text.charAt(0) <= ' ' || text.charAt(text.length() - 1) <= ' ') {
-      return true;
-    }
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      if (c == ',' || c == '"' || c == '\n' || c == '\r' || c == '\ufeff') {
-        return true;
-      }
-    }
-    return false;
+    out.write(quoted || CsvQuoting.needsQuotes(text) ? CsvQuoting.quoted(text) : text);
   }
 
   /** Hands everything to the file below. */

@@ -13,6 +13,6 @@
  * <p>Invariants: a line is never held longer than {@code RECORD_CHARS_MAX}; an empty field without
  * quotes is no value, one with quotes is an empty text; what the writer writes the reader reads.
  *
- * <p>Imports the JDK only.
+ * <p>Imports only the JDK and {@link io.sluice.common.value.CsvQuoting}.
  */
 package io.sluice.cli.csv;

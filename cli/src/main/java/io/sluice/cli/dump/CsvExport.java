@@ -1,11 +1,11 @@
 package io.sluice.cli.dump;
 
 import io.sluice.cli.csv.CsvWriter;
-import io.sluice.cli.csv.SpreadsheetText;
 import io.sluice.cli.server.RefusedException;
 import io.sluice.cli.server.ResultRows;
 import io.sluice.cli.server.UnreachableException;
 import io.sluice.cli.value.TimeText;
+import io.sluice.common.value.SpreadsheetText;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStreamWriter;

@@ -21,7 +21,7 @@ record DevicePlan(String device, boolean aligned, List<Value> values) {
    * @param field its place in the line
    * @param title its column's, for messages
    * @param mark before the fraction of its numbers
-   * @param guarded whether its texts are {@link io.sluice.cli.csv.SpreadsheetText}
+   * @param guarded whether its texts are {@link io.sluice.common.value.SpreadsheetText}
    * @param inferred whether the series is new, and its type follows from the values
    */
   record Value(

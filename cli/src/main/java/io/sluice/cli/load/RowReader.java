@@ -2,7 +2,6 @@ package io.sluice.cli.load;
 
 import io.sluice.cli.csv.CsvField;
 import io.sluice.cli.csv.CsvRecord;
-import io.sluice.cli.csv.SpreadsheetText;
 import io.sluice.cli.load.layout.BadLayoutException;
 import io.sluice.cli.load.layout.CsvLayout;
 import io.sluice.cli.load.layout.FileSample;
@@ -20,6 +19,7 @@ import io.sluice.cli.value.TimeReading;
 import io.sluice.cli.value.TimeText;
 import io.sluice.cli.value.ValueText;
 import io.sluice.common.value.Conversions;
+import io.sluice.common.value.SpreadsheetText;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;

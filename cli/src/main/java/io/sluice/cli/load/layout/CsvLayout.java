@@ -38,7 +38,7 @@ public record CsvLayout(
    * @param measurement ready for a path; where lines name their series, what is put behind that
    *     name, empty for the value itself
    * @param declared the type the header gives, or null
-   * @param guarded whether its texts are {@link io.sluice.cli.csv.SpreadsheetText}
+   * @param guarded whether its texts are {@link io.sluice.common.value.SpreadsheetText}
    */
   public record Column(
       int field,

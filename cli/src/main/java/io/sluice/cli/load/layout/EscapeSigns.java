@@ -2,8 +2,8 @@ package io.sluice.cli.load.layout;
 
 import io.sluice.cli.csv.CsvField;
 import io.sluice.cli.csv.CsvRecord;
-import io.sluice.cli.csv.CsvWriter;
 import io.sluice.cli.value.ValueText;
+import io.sluice.common.value.CsvQuoting;
 import java.util.List;
 import org.apache.tsfile.enums.TSDataType;
 
@@ -59,7 +59,7 @@ public final class EscapeSigns {
       doubledQuotes |= backslash || (isText && !field.text().startsWith("root."));
       return;
     }
-    quotesTexts |= !CsvWriter.needsQuotes(field.text());
+    quotesTexts |= !CsvQuoting.needsQuotes(field.text());
     doubledQuotes |= !isEscaped(field.text());
     if (backslash && text == null) {
       text = field.text();

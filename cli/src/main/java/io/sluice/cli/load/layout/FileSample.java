@@ -2,11 +2,11 @@ package io.sluice.cli.load.layout;
 
 import io.sluice.cli.csv.CsvField;
 import io.sluice.cli.csv.CsvRecord;
-import io.sluice.cli.csv.CsvWriter;
 import io.sluice.cli.value.BadValueException;
 import io.sluice.cli.value.DecimalMark;
 import io.sluice.cli.value.Radix;
 import io.sluice.cli.value.ValueText;
+import io.sluice.common.value.CsvQuoting;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -88,7 +88,7 @@ public final class FileSample {
     return field.quoted()
         && options.into() == null
         && !fields.get(layout.time()).quoted()
-        && !CsvWriter.needsQuotes(field.text());
+        && !CsvQuoting.needsQuotes(field.text());
   }
 
   private void seeSeries(long line, List<CsvField> fields, String text) throws BadLayoutException {

@@ -1,4 +1,4 @@
-package io.sluice.cli.csv;
+package io.sluice.common.value;
 
 /**
  * Keeps spreadsheets from interpreting texts: they take {@code =1+1}, {@code -5} or {@code @x} for
