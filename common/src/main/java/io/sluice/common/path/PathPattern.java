@@ -82,6 +82,12 @@ public final class PathPattern {
     return !number;
   }
 
+  /** Returns the name that a node stands for, without its back-quotes. */
+  public static String nameOf(String node) {
+    boolean quoted = node.length() > 2 && node.startsWith("`") && node.endsWith("`");
+    return quoted ? node.substring(1, node.length() - 1).replace("``", "`") : node;
+  }
+
   public List<String> nodes() {
     return nodes;
   }

@@ -68,9 +68,7 @@ public final class LinePaths {
   /** Returns the shortest name whose {@link #prefix} is the given path. */
   public static String database(String prefix) {
     List<String> nodes = PathPattern.split(prefix);
-    String last = nodes.get(nodes.size() - 1);
-    String name =
-        last.startsWith("`") ? last.substring(1, last.length() - 1).replace("``", "`") : last;
+    String name = PathPattern.nameOf(nodes.get(nodes.size() - 1));
     return nodes.size() == 2 && !name.startsWith("root.") ? name : prefix;
   }
 

@@ -1,5 +1,6 @@
 package io.sluice.datanode.query;
 
+import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.query.plan.AggregateCalls;
@@ -37,10 +38,7 @@ final class Aliases {
   /** The column with this alias; the expression itself if there is none. */
   private Expression meant(Expression expression) {
     if (expression instanceof Expression.Path path && path.nodes().size() == 1) {
-      String node = path.nodes().get(0);
-      boolean quoted = node.startsWith("`");
-      String name = quoted ? node.substring(1, node.length() - 1).replace("``", "`") : node;
-      return columns.getOrDefault(name, expression);
+      return columns.getOrDefault(PathPattern.nameOf(path.nodes().get(0)), expression);
     }
     return expression;
   }

@@ -8,17 +8,11 @@ public record JsonKey(List<String> names) {
   /** Reads names that are separated by dots. A name in backquotes may contain dots. */
   static JsonKey parse(String text) {
     try {
-      return new JsonKey(PathPattern.split(text).stream().map(JsonKey::unquote).toList());
+      return new JsonKey(PathPattern.split(text).stream().map(PathPattern::nameOf).toList());
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
           "'%s' is not a key such as ts or params.ts".formatted(text), e);
     }
-  }
-
-  static String unquote(String name) {
-    return name.length() > 2 && name.startsWith("`") && name.endsWith("`")
-        ? name.substring(1, name.length() - 1).replace("``", "`")
-        : name;
   }
 
   /** Returns the name of the innermost key. */

@@ -1,6 +1,7 @@
 package io.sluice.datanode.mqtt.rule;
 
 import io.sluice.common.path.InvisibleCharacters;
+import io.sluice.common.path.PathPattern;
 import io.sluice.common.value.Conversions;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +39,7 @@ public record PathTemplate(List<Part> parts) {
       parts.add(
           node.startsWith("{")
               ? placeholder(InvisibleCharacters.strip(node.substring(1, node.length() - 1)), filter)
-              : new Name(JsonKey.unquote(node)));
+              : new Name(PathPattern.nameOf(node)));
     }
     PathTemplate template = new PathTemplate(List.copyOf(parts));
     if (template.isAbsolute() && parts.size() == 1) {

@@ -1,5 +1,6 @@
 package io.sluice.datanode.rpc.call;
 
+import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.session.SessionSchema;
@@ -45,7 +46,7 @@ final class TemplateCalls {
       }
       // clients send them as a hash map has them
       series.sort(Comparator.comparing(SeriesSpec::measurement));
-      schema().createTemplate(name(req.name), aligned, series);
+      schema().createTemplate(PathPattern.nameOf(req.name), aligned, series);
     } catch (BufferUnderflowException e) {
       throw new StatusException(
           StatusCode.ILLEGAL_PARAMETER, "the template's bytes end too early", e);
@@ -85,30 +86,24 @@ final class TemplateCalls {
               req.encodings.get(i),
               req.compressors.get(i)));
     }
-    schema().extendTemplate(name(req.name), series);
+    schema().extendTemplate(PathPattern.nameOf(req.name), series);
   }
 
   void drop(TSDropSchemaTemplateReq req) throws StatusException {
-    schema().dropTemplate(name(req.templateName));
+    schema().dropTemplate(PathPattern.nameOf(req.templateName));
   }
 
   void set(TSSetSchemaTemplateReq req) throws StatusException {
-    schema().setTemplate(name(req.templateName), req.prefixPath);
+    schema().setTemplate(PathPattern.nameOf(req.templateName), req.prefixPath);
   }
 
   void unset(TSUnsetSchemaTemplateReq req) throws StatusException {
-    schema().unsetTemplate(name(req.templateName), req.prefixPath);
-  }
-
-  /** Clients may send the back-quotes that a name has in SQL. */
-  private static String name(String text) {
-    boolean quoted = text.length() > 2 && text.startsWith("`") && text.endsWith("`");
-    return quoted ? text.substring(1, text.length() - 1).replace("``", "`") : text;
+    schema().unsetTemplate(PathPattern.nameOf(req.templateName), req.prefixPath);
   }
 
   TSQueryTemplateResp query(TSQueryTemplateReq req) throws StatusException {
     TSQueryTemplateResp answer = new TSQueryTemplateResp(Answers.success(), req.queryType);
-    String name = name(req.name);
+    String name = PathPattern.nameOf(req.name);
     String any = name.isEmpty() || name.equals("*") ? null : name;
     switch (req.queryType) {
       case 0 ->

@@ -76,7 +76,7 @@ public record Footprint(List<PathPattern> sources, List<PathPattern> targets) {
   public static PathPattern unquoted(PathPattern path) {
     return PathPattern.of(
         path.nodes().stream()
-            .map(node -> Placeholders.plain(node).replace('.', '?').replace('`', '?'))
+            .map(node -> PathPattern.nameOf(node).replace('.', '?').replace('`', '?'))
             .toList());
   }
 

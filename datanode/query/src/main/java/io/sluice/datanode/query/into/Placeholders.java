@@ -97,14 +97,14 @@ public final class Placeholders {
     if (!template.contains(LEVEL_BEGINS)) {
       return template;
     }
-    Matcher levels = LEVEL.matcher(plain(template));
+    Matcher levels = LEVEL.matcher(PathPattern.nameOf(template));
     StringBuilder node = new StringBuilder();
     while (levels.find()) {
       String source = path.get(level(levels, path));
       if (source.equals("*")) {
         throw new StatusException(StatusCode.SEMANTIC_ERROR, "SELECT INTO: " + COMBINED_NODE);
       }
-      levels.appendReplacement(node, Matcher.quoteReplacement(plain(source)));
+      levels.appendReplacement(node, Matcher.quoteReplacement(PathPattern.nameOf(source)));
     }
     levels.appendTail(node);
     return quoted(node.toString());
@@ -116,14 +116,15 @@ public final class Placeholders {
    */
   static String glob(String template, List<String> known) {
     return LEVEL
-        .matcher(plain(template))
+        .matcher(PathPattern.nameOf(template))
         .replaceAll(
             found -> {
               int level =
                   found.group(1).matches("[0-9]{1,4}")
                       ? Integer.parseInt(found.group(1))
                       : known.size();
-              return Matcher.quoteReplacement(level < known.size() ? plain(known.get(level)) : "*");
+              return Matcher.quoteReplacement(
+                  level < known.size() ? PathPattern.nameOf(known.get(level)) : "*");
             })
         .replaceAll("\\*+", "*");
   }
@@ -142,12 +143,5 @@ public final class Placeholders {
               .formatted(found.group(), String.join(".", path), path.size() - 1));
     }
     return Integer.parseInt(digits);
-  }
-
-  /** Without back-quotes. */
-  static String plain(String node) {
-    return node.startsWith("`") && node.length() > 2
-        ? node.substring(1, node.length() - 1).replace("``", "`")
-        : node;
   }
 }
