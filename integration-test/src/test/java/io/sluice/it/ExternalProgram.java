@@ -10,6 +10,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The programs of other projects that tests run, each named after its command. */
 public enum ExternalProgram {
@@ -22,13 +23,18 @@ public enum ExternalProgram {
   MOSQUITTO_PUB("mosquitto-clients"),
   PROMETHEUS("prometheus"),
   PROMETHEUS_ALERTMANAGER("prometheus-alertmanager"),
+  PG_CTL("postgresql"),
+  SOFFICE("libreoffice-calc-nogui"),
   TINYPROXY("tinyproxy-bin"),
   /** Debian does not have it, but conda-forge does. */
   WEED("seaweedfs"),
 
   // .ci/opcua-servers/install provides these two.
   NODE_OPCUA("node-opcua"),
-  ASYNCUA("asyncua");
+  ASYNCUA("asyncua"),
+  // .ci/install provides these two from conda-forge.
+  PANDAS("pandas"),
+  DUCKDB("duckdb-cli");
 
   private final String debianPackage;
 
@@ -48,7 +54,7 @@ public enum ExternalProgram {
 
   /** Returns the programs that apt-get can install. docs/testing.md covers the others. */
   public static ExternalProgram[] inDebian() {
-    return EnumSet.complementOf(EnumSet.of(WEED, NODE_OPCUA, ASYNCUA))
+    return EnumSet.complementOf(EnumSet.of(WEED, NODE_OPCUA, ASYNCUA, PANDAS, DUCKDB))
         .toArray(ExternalProgram[]::new);
   }
 
@@ -65,24 +71,28 @@ public enum ExternalProgram {
   }
 
   private Optional<Path> find() {
-    if (this == NODE_OPCUA || this == ASYNCUA) {
-      String cache =
-          System.getenv().getOrDefault("XDG_CACHE_HOME", System.getenv("HOME") + "/.cache");
-      return Optional.of(
-              Path.of(
-                  cache,
-                  "sluice/opcua-servers",
-                  this == ASYNCUA ? "asyncua/bin/python" : "node_modules/node-opcua"))
-          .filter(Files::exists);
-    }
-    return Arrays.stream((System.getenv("PATH") + ":/usr/sbin").split(File.pathSeparator, -1))
-        .map(
-            directory ->
-                Path.of(
-                    directory,
-                    this == DOCKER_COMPOSE || this == PROMETHEUS_ALERTMANAGER
-                        ? debianPackage
-                        : name().toLowerCase(Locale.ROOT)))
+    return switch (this) {
+      case NODE_OPCUA -> inCache("opcua-servers/node_modules/node-opcua");
+      case ASYNCUA -> inCache("opcua-servers/asyncua/bin/python");
+      case PANDAS -> inCache("csv-readers/bin/python");
+      case DUCKDB -> inCache("csv-readers/bin/duckdb");
+      case DOCKER_COMPOSE, PROMETHEUS_ALERTMANAGER -> onPath(debianPackage);
+      default -> onPath(name().toLowerCase(Locale.ROOT));
+    };
+  }
+
+  private static Optional<Path> inCache(String file) {
+    String cache =
+        System.getenv().getOrDefault("XDG_CACHE_HOME", System.getenv("HOME") + "/.cache");
+    return Optional.of(Path.of(cache, "sluice", file)).filter(Files::exists);
+  }
+
+  private static Optional<Path> onPath(String command) {
+    File[] versions = new File("/usr/lib/postgresql").listFiles();
+    return Stream.concat(
+            Arrays.stream((System.getenv("PATH") + ":/usr/sbin").split(File.pathSeparator, -1)),
+            Stream.ofNullable(versions).flatMap(Arrays::stream).map(version -> version + "/bin"))
+        .map(directory -> Path.of(directory, command))
         .filter(Files::isExecutable)
         .findFirst();
   }

@@ -38,6 +38,16 @@ public final class Quality {
         || measurement.endsWith(SUFFIX + "`");
   }
 
+  /**
+   * Returns whether a pattern that matches a series also selects it. A wildcard selects these
+   * series only if it has their {@code @}.
+   */
+  public static boolean isSelectedBy(PathPattern pattern, String measurement) {
+    return !isReserved(measurement)
+        || pattern.lastNode().contains("@")
+        || !pattern.isWildcard(pattern.nodes().size() - 1);
+  }
+
   /** Returns the paths of a measurement at a device and at each level above it, nearest first. */
   public static Stream<String> pathsAbove(String device, String measurement) {
     List<String> nodes = PathPattern.split(device);

@@ -36,6 +36,9 @@ public class FakeDatabases implements ClusterRegions {
   public volatile ClusterFeatures features = ClusterFeatures.ALL;
   public int refreshes;
 
+  /** Null for milliseconds. */
+  public volatile String timestampPrecision;
+
   /** All regions' entries of one kind. */
   public <E> List<E> entries(Class<E> kind) {
     return databases.values().stream()
@@ -109,6 +112,7 @@ public class FakeDatabases implements ClusterRegions {
                     0, new Endpoint("127.0.0.1", 10_710), new Endpoint("127.0.0.1", 10_720))),
             infos,
             regions)
+        .setTimestampPrecision(timestampPrecision)
         .setFunctions(functions);
   }
 

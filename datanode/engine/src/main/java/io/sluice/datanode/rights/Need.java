@@ -290,6 +290,13 @@ public final class Need {
     return seeing(Operation.READ_POINTS, paths);
   }
 
+  /** Needs to list and to read something that the pattern matches; the rest is invisible. */
+  public static Need listingReadable(PathPattern pattern) {
+    return reading(() -> List.of(pattern))
+        .and(seeing(Operation.LIST_SERIES, () -> List.of(pattern)))
+        .hidingWithout(Operation.LIST_SERIES);
+  }
+
   /** Needs the permission for something that each pattern matches; the rest is invisible. */
   public static Need seeing(Permission permission, Paths paths) {
     return new Need(

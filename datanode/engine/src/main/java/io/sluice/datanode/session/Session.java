@@ -12,6 +12,7 @@ import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.rights.Account;
 import io.sluice.datanode.rights.Need;
 import io.sluice.datanode.rights.Operation;
+import io.sluice.datanode.rights.StatementNeeds;
 import io.sluice.datanode.statement.AuditLog;
 import io.sluice.datanode.statement.StatementContext;
 import io.sluice.datanode.statement.StatementExecutor;
@@ -21,6 +22,7 @@ import io.sluice.datanode.statement.sender.ReceiptLedger;
 import io.sluice.datanode.write.WriteOutcome;
 import io.sluice.sql.ParsedStatement;
 import io.sluice.sql.SqlParser;
+import io.sluice.sql.statement.Select;
 import io.sluice.sql.statement.SelectInto;
 import io.sluice.sql.statement.Statement;
 import io.sluice.storage.read.QueryMemory;
@@ -284,6 +286,23 @@ public final class Session implements AutoCloseable {
           List<PathPattern> patterns = LegalPath.patterns(paths);
           return authorize(Need.reading(() -> patterns)).queries().last(patterns, from, memory);
         });
+  }
+
+  /**
+   * Executes a query that a protocol has built, so that no name has to be quoted. It gets no note.
+   *
+   * @param description what SHOW QUERIES lists
+   * @param timeoutMs as for {@link #execute}
+   */
+  public Cursor select(Select select, String description, long timeoutMs) throws StatusException {
+    return (Cursor)
+        run(
+            () -> description,
+            timeoutMs,
+            memory ->
+                authorize(StatementNeeds.of(select, account.name()))
+                    .queries()
+                    .select(select, zone, memory));
   }
 
   /** Runs a statement that SHOW QUERIES lists as {@code text} once it reads rows. */

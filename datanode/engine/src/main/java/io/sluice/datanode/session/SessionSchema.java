@@ -59,13 +59,19 @@ public final class SessionSchema {
     authorizer.authorize(StatementNeeds.of(alter, user)).schema().execute(alter);
   }
 
-  /** Returns the series that match a pattern and that the user may read, ordered by path. */
+  /** Returns the series that match a pattern and that the user may list, ordered by path. */
   public List<SeriesInfo> findSeries(String path) throws StatusException {
     PathPattern pattern = LegalPath.pattern(path);
     return authorizer
         .authorize(Need.seeing(Operation.LIST_SERIES, () -> List.of(pattern)))
         .schema()
         .find(pattern);
+  }
+
+  /** Like {@link #findSeries}, but omits the series whose points the user may not read. */
+  public List<SeriesInfo> findReadableSeries(String path) throws StatusException {
+    PathPattern pattern = LegalPath.pattern(path);
+    return authorizer.authorize(Need.listingReadable(pattern)).schema().find(pattern);
   }
 
   /**

@@ -1,5 +1,8 @@
 package io.sluice.datanode.http;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.DecoderResult;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -44,21 +47,13 @@ final class Exchange implements AutoCloseable {
   /** Finds the route, and rejects what can be rejected without a login and without the body. */
   void begin(HttpRequest request, boolean encrypted) throws HttpException {
     checkDecoded(request.decoderResult());
-    try {
-      QueryStringDecoder uri =
-          QueryStringDecoder.builder().semicolonIsNormalChar(true).build(request.uri());
-      head =
-          new RequestHead(
-              request.method(),
-              uri.path(),
-              uri.parameters(),
-              request.headers(),
-              address,
-              encrypted);
-    } catch (IllegalArgumentException e) {
-      throw HttpException.badRequest("The URI contains an invalid percent escape.");
-    }
+    head = headOf(request, request.uri(), encrypted);
     route = server.router().find(head);
+    if (route.link()) {
+      // curl and some spreadsheets send the letters of a pasted name without percent escapes.
+      head = headOf(request, new String(request.uri().getBytes(ISO_8859_1), UTF_8), encrypted);
+      checkLink();
+    }
     if (!encrypted && !server.security().get().plainClients()) {
       throw new HttpException(
           HttpResponseStatus.FORBIDDEN, "This port accepts only TLS. Use https:// in the URL.");
@@ -67,7 +62,8 @@ final class Exchange implements AutoCloseable {
       throw new HttpException(
           HttpResponseStatus.FORBIDDEN,
           StatusCode.NO_PERMISSION,
-          "A browser sent this request on behalf of another site, which is not allowed.");
+          "A browser sent this request on behalf of another site, which is not allowed."
+              + (route.link() ? " Paste the link into the address bar instead." : ""));
     }
     gzip = isGzip(request.headers().get(HttpHeaderNames.CONTENT_ENCODING, ""));
     body =
@@ -75,6 +71,26 @@ final class Exchange implements AutoCloseable {
             server.requestMemory().new Share(),
             route.authenticated() ? server.options().bodyBytesMax() : ANONYMOUS_BODY_BYTES_MAX,
             HttpUtil.getContentLength(request, -1L));
+  }
+
+  private RequestHead headOf(HttpRequest request, String uriText, boolean encrypted)
+      throws HttpException {
+    try {
+      QueryStringDecoder uri =
+          QueryStringDecoder.builder().semicolonIsNormalChar(true).build(uriText);
+      return new RequestHead(
+          request.method(), uri.path(), uri.parameters(), request.headers(), address, encrypted);
+    } catch (IllegalArgumentException e) {
+      throw HttpException.badRequest("The URI contains an invalid percent escape.");
+    }
+  }
+
+  private void checkLink() throws HttpException {
+    if (head.parameters().containsKey("u") || head.parameters().containsKey("p")) {
+      throw HttpException.badRequest(
+          "A link must not contain a user or password. Remove u and p, and log in with Basic"
+              + " authentication.");
+    }
   }
 
   static void checkDecoded(DecoderResult result) throws HttpException {
@@ -140,15 +156,30 @@ final class Exchange implements AutoCloseable {
   /** Logs a failure and returns its response. */
   Response failure(Throwable cause) {
     HttpException error = asHttpException(cause);
-    server.log().failed(route, address, error);
+    // The clients of links ask without credentials first, which is no failure.
+    if (!isLink() || error.code() != StatusCode.NO_CREDENTIALS) {
+      server.log().failed(route, address, error);
+    }
     Response response = route == null ? Response.error(error) : route.errors().apply(error);
     return switch (response.status().code()) {
-      // A challenge for Basic would make browsers prompt for a password and then cache it.
-      case 401 -> response.with(HttpHeaderNames.WWW_AUTHENTICATE, "Token realm=\"Sluice\"");
+      // A challenge for Basic makes browsers prompt for a password and then cache it.
+      case 401 ->
+          response.with(
+              HttpHeaderNames.WWW_AUTHENTICATE,
+              isLink() ? "Basic realm=\"Sluice\", charset=\"UTF-8\"" : "Token realm=\"Sluice\"");
       case 405 -> response.with(HttpHeaderNames.ALLOW, server.router().allowedMethods(head.path()));
       case 429, 503 -> response.with(HttpHeaderNames.RETRY_AFTER, RETRY_AFTER_SECONDS);
       default -> response;
     };
+  }
+
+  private boolean isLink() {
+    return route != null && route.link();
+  }
+
+  /** Returns whether the body of the response has the length that GET would return. */
+  boolean knowsLength() {
+    return !isLink() || !head.method().equals(HttpMethod.HEAD);
   }
 
   private HttpException asHttpException(Throwable cause) {

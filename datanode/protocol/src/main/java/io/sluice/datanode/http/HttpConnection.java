@@ -200,9 +200,11 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     if (!headers.contains(HttpHeaderNames.CACHE_CONTROL)) {
       headers.set(HttpHeaderNames.CACHE_CONTROL, HttpHeaderValues.NO_STORE);
     }
+    if (exchange.knowsLength()) {
+      headers.setInt(HttpHeaderNames.CONTENT_LENGTH, response.body().readableBytes());
+    }
     headers
         .set("x-content-type-options", "nosniff")
-        .setInt(HttpHeaderNames.CONTENT_LENGTH, response.body().readableBytes())
         .set(
             HttpHeaderNames.CONNECTION,
             keepAlive ? HttpHeaderValues.KEEP_ALIVE : HttpHeaderValues.CLOSE);

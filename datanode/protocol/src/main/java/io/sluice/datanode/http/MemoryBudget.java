@@ -43,6 +43,10 @@ final class MemoryBudget {
       held += bytes;
     }
 
+    long bytesMax() {
+      return shareBytesMax;
+    }
+
     void release(long bytes) {
       held -= bytes;
       used.addAndGet(-bytes);

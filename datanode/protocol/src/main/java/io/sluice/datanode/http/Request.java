@@ -50,4 +50,9 @@ public final class Request {
   public void reserveForResponse(long bytes) throws HttpException {
     responseMemory.reserve(bytes);
   }
+
+  /** Returns the most that {@link #reserveForResponse} grants in total. */
+  public long responseBytesMax() {
+    return responseMemory.bytesMax();
+  }
 }

@@ -1,5 +1,7 @@
 package io.sluice.datanode.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
@@ -44,6 +46,12 @@ public record Response(HttpResponseStatus status, HttpHeaders headers, ByteBuf b
   /** Returns an error in the format of the REST API. */
   public static Response error(HttpException error) {
     return status(error.status(), error.code(), error.getMessage());
+  }
+
+  /** Returns an error as a line of text. */
+  static Response textError(HttpException error) {
+    byte[] line = (error.getMessage() + "\n").getBytes(UTF_8);
+    return of(error.status(), "text/plain; charset=utf-8", line);
   }
 
   /** Adds a header and returns this response. */

@@ -8,6 +8,8 @@ public enum Workload {
    */
   QUERY(16, 128),
 
+  /** A data link. The memory for responses has room for two results of the largest size. */
+  LINK(2, 32),
   /** A statement other than a query, which may be an INSERT. */
   COMMAND(16, 128),
 

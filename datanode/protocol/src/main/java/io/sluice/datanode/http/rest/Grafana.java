@@ -7,6 +7,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.TimeScale;
+import io.sluice.datanode.http.ColumnText;
 import io.sluice.datanode.http.HttpException;
 import io.sluice.datanode.http.Json;
 import io.sluice.datanode.http.Request;
@@ -110,7 +111,7 @@ final class Grafana {
           List<String> texts = new ArrayList<>();
           for (int row = 0; row < block.getPositionCount(); row++) {
             if (!column.isNull(row)) {
-              String text = JsonColumn.text(first.type(), column, row);
+              String text = ColumnText.of(first.type(), column, row);
               boolean child = first.name().equals(CHILD_PATHS_COLUMN);
               texts.add(child ? SqlParser.spelling(PathPattern.parse(text).lastNode()) : text);
             }

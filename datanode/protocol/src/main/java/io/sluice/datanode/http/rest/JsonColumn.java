@@ -3,14 +3,12 @@ package io.sluice.datanode.http.rest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import com.fasterxml.jackson.core.io.NumberOutput;
 import com.fasterxml.jackson.core.util.ByteArrayBuilder;
+import io.sluice.datanode.http.ColumnText;
 import io.sluice.datanode.http.HttpException;
 import io.sluice.datanode.http.Request;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.IntFunction;
 import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.enums.TSDataType;
@@ -103,36 +101,19 @@ final class JsonColumn {
     if (column.isNull(row)) {
       return "null";
     }
-    String text = text(type, column, row);
+    String text = ColumnText.of(type, column, row);
     boolean bare =
         switch (type) {
           case BOOLEAN, INT32, INT64, TIMESTAMP -> true;
-          case FLOAT, DOUBLE -> Character.isDigit(text.charAt(text.length() - 1));
+          case FLOAT, DOUBLE -> ColumnText.isFinite(text);
           default -> false;
         };
     return bare ? text : quote(text);
-  }
-
-  /** Returns a value that is not null as text. */
-  static String text(TSDataType type, Column column, int row) {
-    return switch (type) {
-      case FLOAT -> NumberOutput.toString(column.getFloat(row), true);
-      case DOUBLE -> NumberOutput.toString(column.getDouble(row), true);
-      case DATE -> date(column.getInt(row));
-      case BLOB -> "0x" + HexFormat.of().formatHex(column.getBinary(row).getValues());
-      case TEXT, STRING -> column.getBinary(row).getStringValue(UTF_8);
-      default -> column.getObject(row).toString();
-    };
   }
 
   static String quote(String text) {
     StringBuilder quoted = new StringBuilder(text.length() + 2).append('"');
     JsonStringEncoder.getInstance().quoteAsString(text, quoted);
     return quoted.append('"').toString();
-  }
-
-  private static String date(int digits) {
-    return String.format(
-        Locale.ROOT, "%04d-%02d-%02d", digits / 10_000, digits / 100 % 100, digits % 100);
   }
 }

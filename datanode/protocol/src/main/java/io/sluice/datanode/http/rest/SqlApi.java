@@ -7,6 +7,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.WallClock;
+import io.sluice.datanode.http.ColumnText;
 import io.sluice.datanode.http.HttpException;
 import io.sluice.datanode.http.Json;
 import io.sluice.datanode.http.Request;
@@ -94,7 +95,7 @@ public final class SqlApi {
       values.add(
           column.isNull(row)
               ? "null"
-              : JsonColumn.quote(JsonColumn.text(described.type(), column, row)));
+              : JsonColumn.quote(ColumnText.of(described.type(), column, row)));
     }
     return values.toString();
   }

@@ -93,20 +93,19 @@ public final class SelectedSeries {
    * @param unrestricted the same regions, regardless of the user's privileges
    */
   public SelectedSeries held(ClusterRegions unrestricted) throws StatusException {
-    List<PathPattern> naming = asked.stream().filter(SelectedSeries::namesGaps).toList();
     List<Found> values =
         all.stream()
-            .filter(one -> !recordsGaps(one) || naming.stream().anyMatch(one.series()::matchedBy))
+            .filter(
+                one ->
+                    !Quality.isReserved(one.key().measurement())
+                        || asked.stream().anyMatch(pattern -> selectsHeld(pattern, one)))
             .toList();
     return new SelectedSeries(regions, asked, values, new GapSeries(unrestricted, values));
   }
 
-  private static boolean namesGaps(PathPattern pattern) {
-    return pattern.lastNode().contains("@") || !pattern.isWildcard(pattern.nodes().size() - 1);
-  }
-
-  private static boolean recordsGaps(Found one) {
-    return Quality.isReserved(one.series().spec().measurement());
+  private static boolean selectsHeld(PathPattern pattern, Found one) {
+    return Quality.isSelectedBy(pattern, one.key().measurement())
+        && one.series().matchedBy(pattern);
   }
 
   /** Every series that matches any of the patterns, once, ordered by key. */
@@ -196,8 +195,7 @@ public final class SelectedSeries {
             ? byDevice.getOrDefault(String.join(".", fixed), List.of())
             : all;
     return candidates.stream()
-        .filter(one -> one.series().matchedBy(pattern))
-        .filter(one -> gaps == null || !recordsGaps(one) || namesGaps(pattern));
+        .filter(one -> gaps == null ? one.series().matchedBy(pattern) : selectsHeld(pattern, one));
   }
 
   /** The matches of all patterns, pattern by pattern; a series that several match is repeated. */

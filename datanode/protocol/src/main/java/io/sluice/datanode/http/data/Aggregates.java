@@ -1,0 +1,96 @@
+package io.sluice.datanode.http.data;
+
+import static java.util.stream.Collectors.joining;
+
+import io.sluice.datanode.http.HttpException;
+import io.sluice.sql.expression.Attribute;
+import io.sluice.sql.expression.Expression;
+import io.sluice.storage.point.SeriesInfo;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.tsfile.enums.TSDataType;
+
+/**
+ * What a link computes for each window.
+ *
+ * @param attributes those of {@code time_weighted_avg}
+ */
+record Aggregates(List<WindowFunction> functions, List<Attribute> attributes, boolean held) {
+  /** Reads {@code functions}, {@code method} and {@code max_gap}. */
+  static Aggregates parse(LinkParameters parameters, LinkTimes times, boolean held)
+      throws HttpException {
+    List<WindowFunction> functions = new ArrayList<>();
+    for (String word : parameters.get("functions", "avg").split(",", -1)) {
+      WindowFunction function = function(word.strip(), parameters);
+      if (functions.contains(function)) {
+        throw parameters.invalid("functions", "Name each function only once.");
+      }
+      functions.add(function);
+    }
+    if (held && functions.contains(WindowFunction.SUM)) {
+      throw HttpException.badRequest(
+          "Held values have no sum. Use avg or counter_increase, or remove hold.");
+    }
+    if (!held && functions.contains(WindowFunction.COVERAGE)) {
+      throw HttpException.badRequest("The function coverage needs held values. Add hold=true.");
+    }
+    List<Attribute> attributes = attributes(parameters, times);
+    if (!attributes.isEmpty() && held) {
+      throw HttpException.badRequest(
+          "Held values are steps, so method and max_gap do not apply. Remove them. To limit how"
+              + " long a value lasts, write hold=10m or the like.");
+    }
+    if (!attributes.isEmpty() && !functions.contains(WindowFunction.TIME_WEIGHTED_AVG)) {
+      throw HttpException.badRequest(
+          "The parameters method and max_gap apply only to time_weighted_avg. Add it to functions,"
+              + " or remove them.");
+    }
+    return new Aggregates(List.copyOf(functions), attributes, held);
+  }
+
+  private static WindowFunction function(String word, LinkParameters parameters)
+      throws HttpException {
+    for (WindowFunction function : WindowFunction.values()) {
+      if (function.word().equalsIgnoreCase(word)) {
+        return function;
+      }
+    }
+    throw parameters.invalid(
+        "functions",
+        Stream.of(WindowFunction.values())
+            .map(WindowFunction::word)
+            .collect(joining(", ", "Use some of these, separated by commas: ", ".")));
+  }
+
+  private static List<Attribute> attributes(LinkParameters parameters, LinkTimes times)
+      throws HttpException {
+    List<Attribute> attributes = new ArrayList<>();
+    if (parameters.has("method")) {
+      boolean step = parameters.chosen("method", "linear", "step");
+      attributes.add(new Attribute("method", step ? "step" : "linear"));
+    }
+    if (parameters.has("max_gap")) {
+      long ticks = times.ticks("max_gap", "Use a duration such as 10m.");
+      attributes.add(new Attribute("maxGap", ticks + times.base().precision().word()));
+    }
+    return List.copyOf(attributes);
+  }
+
+  /** Returns whether a query may need every point instead of statistics. */
+  boolean mergesPoints() {
+    return !held && functions.contains(WindowFunction.TIME_WEIGHTED_AVG);
+  }
+
+  /** Returns the call of a function that {@linkplain WindowFunction#appliesTo applies}. */
+  Expression call(WindowFunction function, SeriesInfo series) {
+    Expression value = LinkQueries.pathOf(series);
+    if (series.spec().type() == TSDataType.BOOLEAN && function.needsNumber(held)) {
+      value = new Expression.Call("cast", List.of(value), List.of(new Attribute("type", "INT32")));
+    }
+    return new Expression.Call(
+        function.word(),
+        List.of(value),
+        function == WindowFunction.TIME_WEIGHTED_AVG ? attributes : List.of());
+  }
+}

@@ -1,0 +1,103 @@
+package io.sluice.datanode.http.data;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.sluice.common.status.StatusException;
+import io.sluice.datanode.http.HttpException;
+import io.sluice.datanode.http.Request;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The rows of one response, within its memory. A query returns one time after the other, but a
+ * table has one series after the other, so rows can be added to several sections in turn.
+ *
+ * <p>Methods fail with code 708 if the response becomes too large, and with 606 if other responses
+ * occupy the memory.
+ */
+final class CsvBody {
+  private static final int PART_CHARS = 32 << 10;
+
+  /** The heap for an array and its entries in a section and the response, besides its content. */
+  private static final int PART_OVERHEAD_BYTES = 192;
+
+  /** Tells spreadsheets that the file is UTF-8. */
+  private static final char BYTE_ORDER_MARK = '\ufeff';
+
+  private final Request request;
+  private final String separator;
+  private final StringBuilder text = new StringBuilder().append(BYTE_ORDER_MARK);
+  private final SortedMap<Integer, List<byte[]>> sections = new TreeMap<>();
+  private int section;
+  private boolean rowStarted;
+  private long usedBytes;
+  private long reservedBytes;
+
+  CsvBody(Request request, String separator) {
+    this.request = request;
+    this.separator = separator;
+  }
+
+  /** Appends one or more cells that {@link CellFormat} has written. */
+  CsvBody add(String cells) {
+    text.append(rowStarted ? separator : "").append(cells);
+    rowStarted = true;
+    return this;
+  }
+
+  /** Appends cells that need no quotes. */
+  CsvBody add(List<String> headings) {
+    return add(String.join(separator, headings));
+  }
+
+  void endRow() throws StatusException {
+    text.append("\r\n");
+    rowStarted = false;
+    if (text.length() >= PART_CHARS) {
+      endPart();
+    }
+  }
+
+  /** Adds the following rows to a section. The first section, which is in use at first, is 0. */
+  void useSection(int index) throws StatusException {
+    if (index != section) {
+      endPart();
+      section = index;
+    }
+  }
+
+  private void endPart() throws StatusException {
+    if (!text.isEmpty()) {
+      byte[] part = text.toString().getBytes(UTF_8);
+      text.setLength(0);
+      usedBytes += part.length + PART_OVERHEAD_BYTES;
+      reserve(usedBytes);
+      sections.computeIfAbsent(section, first -> new ArrayList<>(1)).add(part);
+    }
+  }
+
+  /** Fails now if further rows of at least this size would fail later. */
+  void expect(long bytes) throws StatusException {
+    // The limit keeps the sum from overflowing.
+    reserve(usedBytes + Math.min(bytes, request.responseBytesMax() + 1));
+  }
+
+  private void reserve(long totalBytes) throws StatusException {
+    if (totalBytes > reservedBytes) {
+      try {
+        request.reserveForResponse(totalBytes - reservedBytes);
+      } catch (HttpException e) {
+        throw new StatusException(e.code(), e.getMessage(), e);
+      }
+      reservedBytes = totalBytes;
+    }
+  }
+
+  /** Returns the bytes of all rows. */
+  byte[][] finish() throws StatusException {
+    endPart();
+    return sections.values().stream().flatMap(List::stream).toArray(byte[][]::new);
+  }
+}

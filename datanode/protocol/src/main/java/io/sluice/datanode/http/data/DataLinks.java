@@ -1,0 +1,104 @@
+package io.sluice.datanode.http.data;
+
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.sluice.common.status.StatusCode;
+import io.sluice.common.status.StatusException;
+import io.sluice.common.thread.Backoff;
+import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.WallClock;
+import io.sluice.datanode.http.HttpException;
+import io.sluice.datanode.http.Request;
+import io.sluice.datanode.http.Response;
+import io.sluice.datanode.http.Route;
+import io.sluice.storage.point.SeriesInfo;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Serves the tables below {@code /data/}. Thread-safe. */
+public final class DataLinks {
+  private static final int TIMEOUT_SECONDS = 60;
+
+  private final WallClock wallClock;
+  private final MonotonicClock clock;
+
+  /** Creates links whose relative times refer to {@code wallClock}. */
+  public DataLinks(WallClock wallClock, MonotonicClock clock) {
+    this.wallClock = wallClock;
+    this.clock = clock;
+  }
+
+  /** Returns a route for each table. */
+  public List<Route> routes() {
+    return Stream.of(Table.values())
+        .map(table -> Route.ofLink("/data/" + table.fileName(), request -> answer(table, request)))
+        .toList();
+  }
+
+  private Response answer(Table table, Request request) throws HttpException {
+    Instant now = Instant.ofEpochMilli(wallClock.nowMs());
+    Link link = Link.parse(table, request.head(), request.session().precision(), now);
+    // LibreOffice sends HEAD twice before each download.
+    boolean headOnly = request.head().method().equals(HttpMethod.HEAD);
+    try {
+      byte[][] body = headOnly ? new byte[0][] : compute(link, request);
+      return Response.of(HttpResponseStatus.OK, "text/csv; charset=utf-8", body)
+          .with(
+              HttpHeaderNames.CONTENT_DISPOSITION,
+              "attachment; filename=\"" + table.fileName() + "\"");
+    } catch (StatusException e) {
+      throw failure(table, request, e);
+    }
+  }
+
+  private byte[][] compute(Link link, Request request) throws HttpException, StatusException {
+    Backoff deadline = Backoff.deadline(clock, TimeUnit.SECONDS.toMillis(TIMEOUT_SECONDS));
+    var queries = new LinkQueries(request.session(), link, deadline);
+    CellFormat format = link.format();
+    var body = new CsvBody(request, format.separator());
+    List<SeriesInfo> series = queries.series();
+    switch (link.table()) {
+      case SERIES -> new SeriesTable(format, body).write(series);
+      case LATEST -> new PointTable(queries, format, body).writeLatest(series);
+      case READINGS ->
+          new PointTable(queries, format, body).writeReadings(series, link.hold() != null);
+      case WINDOWS -> new WindowTable(queries, link.windowing(), format, body).write(series);
+    }
+    return body.finish();
+  }
+
+  private static HttpException failure(Table table, Request request, StatusException cause) {
+    int code = cause.code();
+    return switch (code) {
+      case StatusCode.PATH_NOT_EXIST ->
+          new HttpException(HttpResponseStatus.NOT_FOUND, code, cause.getMessage());
+      case StatusCode.RESULT_TOO_LARGE ->
+          new HttpException(
+              HttpResponseStatus.BAD_REQUEST,
+              code,
+              "The table exceeds this node's limit of %d bytes. %s"
+                  .formatted(request.responseBytesMax(), table.remedy));
+      case StatusCode.QUERY_TIMEOUT ->
+          new HttpException(
+              HttpResponseStatus.GATEWAY_TIMEOUT,
+              code,
+              "The table was not complete after %d seconds. %s"
+                  .formatted(TIMEOUT_SECONDS, table.remedy));
+      default -> withAdvice(HttpException.of(cause));
+    };
+  }
+
+  private static HttpException withAdvice(HttpException error) {
+    return error.status().equals(HttpResponseStatus.SERVICE_UNAVAILABLE)
+        ? new HttpException(
+            error.status(),
+            error.code(),
+            "The table cannot be completed now. Request it again later. If this continues, ask the"
+                + " operator to run SHOW PROBLEMS. The cause is: "
+                + error.getMessage())
+        : error;
+  }
+}

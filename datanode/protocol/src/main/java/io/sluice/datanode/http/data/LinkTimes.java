@@ -1,0 +1,149 @@
+package io.sluice.datanode.http.data;
+
+import io.sluice.common.time.TimeBase;
+import io.sluice.common.time.TimePrecision;
+import io.sluice.common.time.TimeRange;
+import io.sluice.datanode.http.HttpException;
+import io.sluice.sql.refusal.ParseRefusal;
+import io.sluice.sql.statement.CalendarDuration;
+import io.sluice.sql.statement.CalendarWindows;
+import io.sluice.sql.statement.GroupBy;
+import io.sluice.sql.statement.Hold;
+import io.sluice.sql.time.DurationText;
+import io.sluice.sql.time.TimeContext;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads the times and durations among the parameters of a link. */
+final class LinkTimes {
+  /** Only lower case is accepted, because SQL would read {@code 6M} as six minutes. */
+  private static final Pattern DURATION = Pattern.compile("(?:\\d++(?:y|mo|ms|us|ns|[wdhms]))++");
+
+  private static final Pattern RELATIVE = Pattern.compile("now|(?:now)?-(" + DURATION + ")");
+
+  /** In a URL, the plus sign of an offset stands for a space. */
+  private static final Pattern OFFSET_WITHOUT_SIGN = Pattern.compile("(:[\\d.]+) (\\d\\d:\\d\\d)$");
+
+  private static final Map<String, CalendarWindows.Unit> CALENDAR_UNITS =
+      Map.of(
+          "hour", CalendarWindows.Unit.HOUR,
+          "day", CalendarWindows.Unit.DAY,
+          "week", CalendarWindows.Unit.WEEK,
+          "month", CalendarWindows.Unit.MONTH);
+
+  private final LinkParameters parameters;
+  private final TimeContext context;
+
+  LinkTimes(LinkParameters parameters, TimePrecision precision, Instant now) throws HttpException {
+    this.parameters = parameters;
+    try {
+      ZoneId zone = ZoneId.of(parameters.get("zone", "UTC").replace(' ', '+'));
+      this.context = TimeContext.at(new TimeBase(zone, precision), now);
+    } catch (DateTimeException e) {
+      throw parameters.invalid(
+          "zone", "Use a name such as Europe/Berlin or an offset like -05:00.");
+    }
+  }
+
+  TimeBase base() {
+    return context.base();
+  }
+
+  /** Returns the range of a table that requires {@code from}, and ends now by default. */
+  TimeRange range() throws HttpException {
+    parameters.require("from", "-7d");
+    return between(time("from"), time("to"));
+  }
+
+  /** Returns a range that is open where the link has no {@code from} or {@code to}. */
+  TimeRange openRange() throws HttpException {
+    long from = parameters.has("from") ? time("from") : Long.MIN_VALUE;
+    return parameters.has("to") ? between(from, time("to")) : new TimeRange(from, Long.MAX_VALUE);
+  }
+
+  private TimeRange between(long from, long to) throws HttpException {
+    if (from > to) {
+      throw HttpException.badRequest(
+          "The time range begins at %s, after its end at %s. Change from or to."
+              .formatted(base().shown(from), base().shown(to)));
+    }
+    return new TimeRange(from, Long.MAX_VALUE).intersect(TimeRange.before(to));
+  }
+
+  private long time(String name) throws HttpException {
+    String text = parameters.get(name, "now");
+    Matcher relative = RELATIVE.matcher(text);
+    if (relative.matches()) {
+      try {
+        return text.equals("now")
+            ? context.now()
+            : context.shift(context.now(), /* back= */ true, relative.group(1));
+      } catch (ParseRefusal e) {
+        throw parameters.invalid(name, "Use a shorter duration.");
+      }
+    }
+    if (text.equals("today")) {
+      return new CalendarWindows(CalendarWindows.Unit.DAY, base()).start(context.now());
+    }
+    return context
+        .date(OFFSET_WITHOUT_SIGN.matcher(text).replaceFirst("$1+$2"))
+        .orElseThrow(
+            () ->
+                parameters.invalid(
+                    name,
+                    "Use a date or time such as 2026-03-01 or 2026-03-01T08:00, now, today, or an"
+                        + " offset such as -90m, -7d or -6mo."));
+  }
+
+  /**
+   * Returns the windows. A start that moves with the clock is rounded down to a window's start, so
+   * that every refresh has the same timestamps.
+   */
+  GroupBy.Windows windows() throws HttpException {
+    TimeRange times = range();
+    CalendarWindows.Unit unit = CALENDAR_UNITS.get(parameters.require("every", "1h"));
+    CalendarWindows calendar = unit == null ? null : new CalendarWindows(unit, base());
+    CalendarDuration length =
+        calendar == null
+            ? new CalendarDuration(
+                0, ticks("every", "Use 15m, 8h or the like, or hour, day, week or month."))
+            : calendar.nominalLength();
+    if (RELATIVE.matcher(parameters.get("from", "")).matches()) {
+      long first =
+          calendar == null
+              ? times.first() - Math.floorMod(times.first(), length.ticks())
+              : calendar.start(times.first());
+      // The subtraction overflows if the window would begin before the first timestamp.
+      times = new TimeRange(Math.min(first, times.first()), times.last());
+    }
+    return new GroupBy.Windows(times, length, length, /* endsIncluded= */ false, calendar);
+  }
+
+  /** Returns how values are held, or null if they are not. */
+  Hold hold() throws HttpException {
+    return switch (parameters.get("hold", "false")) {
+      case "false" -> null;
+      case "true" -> new Hold(Hold.UNLIMITED, context.now());
+      default ->
+          new Hold(
+              ticks(
+                  "hold", "Use true, false, or the longest time that a value lasts, such as 10m."),
+              context.now());
+    };
+  }
+
+  /** Returns a positive duration of fixed length. */
+  long ticks(String name, String advice) throws HttpException {
+    String text = parameters.get(name, "");
+    OptionalLong ticks =
+        DURATION.matcher(text).matches()
+            ? DurationText.fixedTicks(text, base().precision())
+            : OptionalLong.empty();
+    return ticks.orElseThrow(() -> parameters.invalid(name, advice));
+  }
+}

@@ -1,0 +1,35 @@
+package io.sluice.datanode.http.data;
+
+import java.util.Locale;
+import org.apache.tsfile.enums.TSDataType;
+
+/** The aggregate functions of {@code windows.csv}. Each has its name in SQL. */
+enum WindowFunction {
+  AVG,
+  MIN_VALUE,
+  MAX_VALUE,
+  SUM,
+  COUNT,
+  FIRST_VALUE,
+  LAST_VALUE,
+  TIME_WEIGHTED_AVG,
+  COUNTER_INCREASE,
+  COVERAGE;
+
+  String word() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  boolean appliesTo(TSDataType type) {
+    return this == COUNT || this == COVERAGE || CellFormat.isNumber(type);
+  }
+
+  /** Returns whether SQL needs a boolean as a number. Without a cast, it can read more rollups. */
+  boolean needsNumber(boolean held) {
+    return switch (this) {
+      case MIN_VALUE, MAX_VALUE, SUM -> true;
+      case AVG, COUNTER_INCREASE -> !held;
+      case COUNT, FIRST_VALUE, LAST_VALUE, TIME_WEIGHTED_AVG, COVERAGE -> false;
+    };
+  }
+}

@@ -1,0 +1,190 @@
+package io.sluice.datanode.http.data;
+
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.common.status.StatusException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.assertj.core.api.InstanceOfAssertFactories;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class WindowTableTest extends LinkFixture {
+  private static final String ALL =
+      "avg,min_value,max_value,sum,count,first_value,last_value,time_weighted_avg,counter_increase";
+  private static final String MORNING = "&from=2026-03-02T08:00&to=2026-03-02T10:00&every=1h";
+
+  private void insert(String site, String type, String first, String second, String third)
+      throws StatusException {
+    run(
+        "CREATE TIMESERIES root.%s.d.s WITH DATATYPE=%s".formatted(site, type),
+        """
+        INSERT INTO root.%s.d(time, s)
+        VALUES (2026-03-02T08:00:00, %s), (2026-03-02T08:15:00, %s), (2026-03-02T08:30:00, %s)"""
+            .formatted(site, first, second, third));
+  }
+
+  private void insertSitesOfFourTypes() throws StatusException {
+    insert("a", "INT32", "1", "5", "6");
+    insert("b", "BOOLEAN", "false", "true", "false");
+    insert("c", "TEXT", "'x'", "'y'", "'z'");
+    insert("f", "FLOAT", "0.5", "0.5", "0.5");
+  }
+
+  @Test
+  void eachSiteMayHaveItsOwnTypeAndAnEmptyWindowKeepsItsRow() throws Exception {
+    insertSitesOfFourTypes();
+
+    assertThat(lines("windows.csv?series=root.*.d.s&functions=" + ALL + MORNING))
+        .containsExactly(
+            "time,utc_offset,series,site,device,measurement," + ALL,
+            "2026-03-02 08:00:00.000,0,root.a.d.s,a,d,s,4.0,1.0,6.0,12.0,3,1.0,6.0,4.25,5.0",
+            "2026-03-02 09:00:00.000,0,root.a.d.s,a,d,s,,,,,0,,,,",
+            "2026-03-02 08:00:00.000,0,root.b.d.s,b,d,s,0.3333333333333333,0.0,1.0,1.0,3,0.0,0.0,0.25,1.0",
+            "2026-03-02 09:00:00.000,0,root.b.d.s,b,d,s,,,,,0,,,0.0,",
+            "2026-03-02 08:00:00.000,0,root.c.d.s,c,d,s,,,,,3,,,,",
+            "2026-03-02 09:00:00.000,0,root.c.d.s,c,d,s,,,,,0,,,,",
+            "2026-03-02 08:00:00.000,0,root.f.d.s,f,d,s,0.5,0.5,0.5,1.5,3,0.5,0.5,0.5,0.0",
+            "2026-03-02 09:00:00.000,0,root.f.d.s,f,d,s,,,,,0,,,,");
+    assertThat(columns("windows.csv?series=root.c.d.s" + MORNING, "avg")).containsExactly("", "");
+  }
+
+  @Test
+  void heldValuesHaveTheirCoverage() throws Exception {
+    insertSitesOfFourTypes();
+    run("INSERT INTO root.a(time, @online) VALUES (2026-03-02T09:15:00, false)");
+    String functions = ALL.replace("sum,", "") + ",coverage";
+
+    assertThat(
+            columns(
+                "windows.csv?series=root.a.**&series=root.b.**&series=root.c.**&hold=true&functions="
+                    + functions
+                    + MORNING,
+                functions.split(",")))
+        .containsExactly(
+            "4.5|1.0|6.0|3|1.0|6.0|4.5|5.0|1.0",
+            "6.0|6.0|6.0|0|6.0|6.0|6.0|0.0|0.25",
+            "0.25|0.0|1.0|3|0.0|0.0|0.25|1.0|1.0",
+            "0.0|0.0|0.0|0|0.0|0.0|0.0|0.0|1.0",
+            "|||3|||||1.0",
+            "|||0|||||1.0");
+    assertThat(
+            columns(
+                "windows.csv?series=root.f.d.s&hold=15m&functions=avg,coverage" + MORNING,
+                "avg",
+                "coverage"))
+        .containsExactly("0.5|0.75", "|0.0");
+  }
+
+  @Test
+  void theWideLayoutHasAColumnForEachSeries() throws Exception {
+    insertSitesOfFourTypes();
+    String wide = "windows.csv?layout=wide&series=root.a.d.s&series=root.c.d.s" + MORNING;
+
+    assertThat(lines(wide))
+        .containsExactly(
+            "time,utc_offset,root.a.d.s,root.c.d.s",
+            "2026-03-02 08:00:00.000,0,4.0,",
+            "2026-03-02 09:00:00.000,0,,");
+    assertThat(lines(wide + "&functions=max_value,count&decimal=comma"))
+        .startsWith(
+            "time;utc_offset;max_value(root.a.d.s);count(root.a.d.s);max_value(root.c.d.s);count(root.c.d.s)",
+            "2026-03-02 08:00:00,000;0;6,0;3;;3");
+  }
+
+  @Test
+  void everySeriesKeepsItsValuesAcrossBatchesAndBlocks() throws Exception {
+    List<Integer> numbers = IntStream.range(1_000, 1_520).boxed().toList();
+    run(
+        "INSERT INTO root.a.d(time, %s) VALUES (0, %s), (1099, %2$s)"
+            .formatted(
+                numbers.stream().map(i -> "s" + i).collect(joining(",")),
+                numbers.stream().map(String::valueOf).collect(joining(","))));
+    String range = "&from=1970-01-01&to=1970-01-01T00:00:01.100";
+    List<String> expected = new ArrayList<>();
+    for (int number : numbers) {
+      expected.add("s%d|%1$d.0".formatted(number));
+    }
+
+    assertThat(columns("latest.csv?series=root.**", "measurement", "value")).isEqualTo(expected);
+    assertThat(columns("readings.csv?series=root.**" + range, "measurement", "value"))
+        .isEqualTo(expected.stream().flatMap(row -> Stream.of(row, row)).toList());
+    assertThat(columns("windows.csv?series=root.**&every=1h" + range, "measurement", "avg"))
+        .isEqualTo(expected);
+    assertThat(rows("windows.csv?series=root.a.d.s100*&every=1ms" + range))
+        .hasSize(11_000)
+        .isSortedAccordingTo(Comparator.comparing(row -> row.substring(26, 40)))
+        .filteredOn(row -> !row.endsWith(","))
+        .hasSize(20)
+        .endsWith("1970-01-01 00:00:01.099,0,root.a.d.s1009,a,d,s1009,1009.0");
+  }
+
+  @Test
+  void resultsThatAreNotFiniteAreSpelledOut() throws Exception {
+    insert("a", "DOUBLE", "'-Infinity'", "NaN", "1");
+
+    assertThat(
+            rows("windows.csv?series=root.**&functions=avg,min_value&spreadsheet=true" + MORNING))
+        .first(InstanceOfAssertFactories.STRING)
+        .endsWith(",NaN,'-Infinity");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          from=-2h&every=1h                            | 2026-03-02 08:00 | 3
+          from=-2h&every=1h&zone=Asia/Kolkata          | 2026-03-02 13:30 | 3
+          from=-2h&every=hour&zone=Asia/Kolkata        | 2026-03-02 13:00 | 3
+          from=today&every=8h&zone=Asia/Kolkata        | 2026-03-02 00:00 | 2
+          from=2026-03-01T06:00&every=8h               | 2026-03-01 06:00 | 4
+          from=-1d&to=today&every=day&zone=Asia/Tokyo  | 2026-03-01 00:00 | 1
+          from=-7d&every=week                          | 2026-02-23 00:00 | 2
+          from=-1y&every=month&zone=America/New_York   | 2025-03-01 00:00 | 13
+          """)
+  void aRefreshHasTheSameWindows(String parameters, String first, int count) throws Exception {
+    run("INSERT INTO root.a.d(time, s) VALUES (1, 1)");
+    String link = "windows.csv?series=root.**&" + parameters;
+    List<String> times = columns(link, "time");
+    now = now.plusSeconds(61);
+
+    assertThat(times).hasSize(count).startsWith(first + ":00.000").isEqualTo(columns(link, "time"));
+  }
+
+  @Test
+  void theFirstWindowOfARelativeRangeIsWhole() throws Exception {
+    run("INSERT INTO root.a.d(time, s) VALUES (2026-03-01T00:30:00, 1), (2026-03-02T08:10:00, 1)");
+    String link = "windows.csv?series=root.**&functions=count";
+
+    assertThat(columns(link + "&from=-1d&every=day", "count")).containsExactly("1", "1");
+    assertThat(columns(link + "&from=-2h&every=1h", "count")).containsExactly("1", "0", "0");
+    assertThat(lines(link + "&from=2026-03-01&to=2026-03-01&every=day")).hasSize(1);
+  }
+
+  @Test
+  void windowsFollowBothChangesOfTheClocks() throws Exception {
+    run("INSERT INTO root.a.d(time, s) VALUES (2026-10-25T00:30:00, 1), (2026-10-25T01:30:00, 2)");
+    String link = "windows.csv?series=root.**&zone=Europe/Berlin";
+
+    assertThat(
+            columns(
+                link + "&every=1h&from=2026-03-29T01:00&to=2026-03-29T04:00", "time", "utc_offset"))
+        .containsExactly("2026-03-29 01:00:00.000|60", "2026-03-29 03:00:00.000|120");
+    assertThat(
+            columns(
+                link + "&every=1h&from=2026-10-25T02:00&to=2026-10-25T03:00",
+                "time",
+                "utc_offset",
+                "avg"))
+        .containsExactly("2026-10-25 02:00:00.000|120|1.0", "2026-10-25 02:00:00.000|60|2.0");
+    assertThat(
+            columns(link + "&every=day&from=2026-10-25&to=2026-10-27", "time", "utc_offset", "avg"))
+        .containsExactly("2026-10-25 00:00:00.000|120|1.5", "2026-10-26 00:00:00.000|60|");
+  }
+}
