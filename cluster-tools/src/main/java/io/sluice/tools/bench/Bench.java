@@ -38,6 +38,7 @@ public final class Bench implements Callable<Integer> {
           Map.entry(LiveFleetBench.FLAG, LiveFleetBench::new),
           Map.entry(BusyPipeBench.FLAG, BusyPipeBench::new),
           Map.entry(LineProtocolBench.FLAG, LineProtocolBench::new),
+          Map.entry(DataLinksBench.FLAG, DataLinksBench::new),
           Map.entry(PlantBench.FLAG, PlantBench::new),
           Map.entry(BackupBench.FLAG, BackupBench::new),
           Map.entry(BillBench.FLAG, BillBench::new),
@@ -178,6 +179,11 @@ public final class Bench implements Callable<Integer> {
       names = LineProtocolBench.FLAG,
       description = "compares line protocol with tablets instead; with --help, its options")
   private boolean lineProtocol;
+
+  @CommandLine.Option(
+      names = DataLinksBench.FLAG,
+      description = "measures CSV downloads during writes instead; with --help, its options")
+  private boolean dataLinks;
 
   public static void main(String[] arguments) {
     // A signal to this process alone would leave the servers running.

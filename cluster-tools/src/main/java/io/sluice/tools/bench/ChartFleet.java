@@ -3,9 +3,11 @@ package io.sluice.tools.bench;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 
 /**
  * The data and the charts of a fleet. Each site is a database with 100 devices of ten series. One
@@ -21,6 +23,9 @@ public final class ChartFleet {
   private static final int HOUR_SECONDS = 3_600;
   private static final int RECENT_SECONDS = 60;
 
+  /** With 50 sites, all series together have a million readings in this time. */
+  private static final int LINK_SECONDS = 20;
+
   private final int sites;
   private final int seconds;
   private final long endSecond;
@@ -32,8 +37,14 @@ public final class ChartFleet {
   private final double[] historySums;
   private final double[] windowMaxima;
 
+  /** The sum of all readings in the last {@link #LINK_SECONDS}, in hundredths. */
+  private long linkSum;
+
   /** A query in both languages, with the number and the sum of the values that it must return. */
   record Chart(String name, String sql, String prometheusPath, int values, double sum) {}
+
+  /** A data link, with the number of its rows and the sum of their values. */
+  record Link(String name, String path, int rows, double sum) {}
 
   /** Receives line protocol. */
   interface Sink {
@@ -81,6 +92,7 @@ public final class ChartFleet {
     for (int field = 0; field < fields; field++) {
       int series = device * FIELDS + field;
       levels[site][series] += random.nextInt(201) - 100;
+      linkSum += second < seconds - LINK_SECONDS ? 0 : levels[site][series];
       lines
           .append(field == 0 ? " s" : ",s")
           .append(field)
@@ -120,6 +132,46 @@ public final class ChartFleet {
             "/api/v1/query?query=plant_s1&time=" + endSecond,
             sites * DEVICES,
             sumOfLatest(1)));
+  }
+
+  /** Returns the data links, whose sums are those of the points written so far. */
+  List<Link> links() {
+    String history = "?series=root.site*.plant.unit.d0.s0" + lastSeconds(seconds);
+    String recent = "?series=root.site*.**" + lastSeconds(LINK_SECONDS);
+    double historySum = Arrays.stream(historySums).sum();
+    int series = sites * DEVICES * FIELDS;
+    return List.of(
+        new Link("readings_of_a_sensor", "readings.csv" + history, sites * seconds, historySum),
+        new Link(
+            "readings_of_the_fleet",
+            "readings.csv" + recent,
+            series * LINK_SECONDS,
+            linkSum / 100.0),
+        new Link(
+            "windows_of_a_sensor",
+            "windows.csv" + history + "&every=2s",
+            sites * seconds / 2,
+            historySum / 2),
+        new Link(
+            "window_of_the_fleet",
+            "windows.csv" + recent + "&every=1h",
+            series,
+            linkSum / 100.0 / LINK_SECONDS),
+        new Link(
+            "held_window_of_the_fleet",
+            "windows.csv" + recent + "&every=1h&hold=true&functions=coverage",
+            series,
+            series),
+        new Link(
+            LATEST,
+            "latest.csv?series=root.site*.**",
+            series,
+            IntStream.range(0, FIELDS).mapToDouble(this::sumOfLatest).sum()));
+  }
+
+  private String lastSeconds(int count) {
+    return "&zone=Europe/Berlin&from=%s&to=%s"
+        .formatted(Instant.ofEpochSecond(endSecond - count), Instant.ofEpochSecond(endSecond));
   }
 
   private double sumOfLatest(int field) {

@@ -10,6 +10,9 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Base64;
 import java.util.DoubleSummaryStatistics;
 import java.util.regex.Pattern;
@@ -26,6 +29,14 @@ record LocalHttp(int port) {
       out.write(body.getBytes(UTF_8));
     }
     return answer(request);
+  }
+
+  /** Saves an answer that may not fit into this process's memory, and returns its file. */
+  Path download(String path, Path file) throws IOException {
+    try (InputStream in = body(open(path))) {
+      Files.copy(in, file, StandardCopyOption.REPLACE_EXISTING);
+      return file;
+    }
   }
 
   byte[] query(String sql) throws IOException {
@@ -104,11 +115,15 @@ record LocalHttp(int port) {
   }
 
   private static byte[] answer(HttpURLConnection request) throws IOException {
+    try (InputStream in = body(request)) {
+      return in.readAllBytes();
+    }
+  }
+
+  private static InputStream body(HttpURLConnection request) throws IOException {
     if (request.getResponseCode() >= HttpURLConnection.HTTP_BAD_REQUEST) {
       throw failure(request);
     }
-    try (InputStream in = request.getInputStream()) {
-      return in.readAllBytes();
-    }
+    return request.getInputStream();
   }
 }
