@@ -109,9 +109,12 @@ public final class TimeWindows implements Iterator<TimeWindow> {
     try {
       long months =
           Math.addExact(Math.multiplyExact(steps, step.months()), lengths * length.months());
-      long millis =
-          Math.addExact(Math.multiplyExact(steps, step.ticks()), lengths * length.ticks());
-      return Math.addExact(months == 0 ? fromMs : monthsLater(fromMs, months), millis);
+      // The steps together can exceed a long although their end does not, so they are added in
+      // halves.
+      long half = Math.multiplyExact(steps / 2, step.ticks());
+      long time = months == 0 ? fromMs : monthsLater(fromMs, months);
+      time = Math.addExact(Math.addExact(time, half), half);
+      return Math.addExact(Math.addExact(time, steps % 2 * step.ticks()), lengths * length.ticks());
     } catch (ArithmeticException | DateTimeException beyondTime) {
       return Long.MAX_VALUE;
     }
