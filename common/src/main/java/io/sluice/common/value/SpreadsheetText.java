@@ -27,7 +27,8 @@ public final class SpreadsheetText {
 
   private static boolean beginsFormula(String text) {
     int at = 0;
-    while (at < text.length() && text.charAt(at) == '\'') {
+    // LibreOffice drops NUL characters before it looks for a formula.
+    while (at < text.length() && (text.charAt(at) == '\'' || text.charAt(at) == 0)) {
       at++;
     }
     return at < text.length() && FORMULA_BEGINS.indexOf(text.charAt(at)) >= 0;

@@ -11,7 +11,8 @@ const BYTE_ORDER_MARK = "\uFEFF";
  * @param {string} text
  */
 function textField(text) {
-  const guarded = /^'*[=+\-@\t\r]/.test(text) ? `'${text}` : text;
+  // LibreOffice drops NUL characters before it looks for a formula.
+  const guarded = /^'*[=+\-@\t\r]/.test(text.replaceAll("\0", "")) ? `'${text}` : text;
   return `"${guarded.replaceAll('"', '""')}"`;
 }
 
