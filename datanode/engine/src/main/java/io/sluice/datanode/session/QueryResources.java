@@ -56,7 +56,8 @@ final class QueryResources implements AutoCloseable {
     }
   }
 
-  private <T> T timed(QueryLimit.Work<T> work) throws StatusException {
+  /** Runs work within the time that is left, and within the memory for lists of series. */
+  <T> T timed(QueryLimit.Work<T> work) throws StatusException {
     long beganMs = clock.nowMs();
     long leftMs = timeoutMs <= 0 ? Long.MAX_VALUE : Math.max(0, timeoutMs - usedMs);
     T result = limit.within(running, leftMs, clock, work);

@@ -19,12 +19,14 @@ import io.sluice.datanode.statement.StatementExecutor;
 import io.sluice.datanode.statement.UserView;
 import io.sluice.datanode.statement.schema.LegalPath;
 import io.sluice.datanode.statement.sender.ReceiptLedger;
+import io.sluice.datanode.statement.sender.RetentionPolicies;
 import io.sluice.datanode.write.WriteOutcome;
 import io.sluice.sql.ParsedStatement;
 import io.sluice.sql.SqlParser;
 import io.sluice.sql.statement.Select;
 import io.sluice.sql.statement.SelectInto;
 import io.sluice.sql.statement.Statement;
+import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.read.QueryMemory;
 import java.nio.file.Path;
 import java.time.ZoneId;
@@ -97,7 +99,7 @@ public final class Session implements AutoCloseable {
     this.writer =
         new SessionWriter(
             this::authorize, new WriteValidator(services.storage(), this::zone), heap, rejections);
-    this.schema = new SessionSchema(this::authorize, account.name(), audit);
+    this.schema = new SessionSchema(this::authorize, this::list, account.name(), audit);
   }
 
   /** Returns the operations that write points without SQL. */
@@ -325,6 +327,12 @@ public final class Session implements AutoCloseable {
       if (cursor == null) {
         query.close();
       }
+    }
+  }
+
+  private List<SeriesInfo> list(PathPattern pattern, Need need) throws StatusException {
+    try (var call = new QueryResources(services, () -> "series of " + pattern, NO_TIMEOUT, clock)) {
+      return call.timed(() -> authorize(need).schema().find(pattern));
     }
   }
 

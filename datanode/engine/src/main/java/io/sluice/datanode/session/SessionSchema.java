@@ -36,12 +36,20 @@ public final class SessionSchema {
   private static final int NAMES_BYTES_MAX = 24 << 20;
 
   private final Session.Authorizer authorizer;
+  private final Lister lister;
   private final String user;
   private final AuditLog audit;
 
-  SessionSchema(Session.Authorizer authorizer, String user, AuditLog audit) {
+  /** Lists series within the memory that the node has for such lists. */
+  @FunctionalInterface
+  interface Lister {
+    List<SeriesInfo> list(PathPattern pattern, Need need) throws StatusException;
+  }
+
+  SessionSchema(Session.Authorizer authorizer, Lister lister, String user, AuditLog audit) {
     this.audit = audit;
     this.authorizer = authorizer;
+    this.lister = lister;
     this.user = user;
   }
 
@@ -62,16 +70,13 @@ public final class SessionSchema {
   /** Returns the series that match a pattern and that the user may list, ordered by path. */
   public List<SeriesInfo> findSeries(String path) throws StatusException {
     PathPattern pattern = LegalPath.pattern(path);
-    return authorizer
-        .authorize(Need.seeing(Operation.LIST_SERIES, () -> List.of(pattern)))
-        .schema()
-        .find(pattern);
+    return lister.list(pattern, Need.seeing(Operation.LIST_SERIES, () -> List.of(pattern)));
   }
 
   /** Like {@link #findSeries}, but omits the series whose points the user may not read. */
   public List<SeriesInfo> findReadableSeries(String path) throws StatusException {
     PathPattern pattern = LegalPath.pattern(path);
-    return authorizer.authorize(Need.listingReadable(pattern)).schema().find(pattern);
+    return lister.list(pattern, Need.listingReadable(pattern));
   }
 
   /**
