@@ -146,6 +146,30 @@ public final class PathPattern {
 
   /** Whether this pattern matches the whole of {@code path}. */
   public boolean matches(List<String> path) {
+    return matches(path, false);
+  }
+
+  /**
+   * Like {@link #matches(List)}, but a wildcard within a node ignores back-quotes, so that {@code
+   * pump*} also matches {@code `pump 2`}. Stored patterns and those of SQL keep the other meaning.
+   */
+  public boolean matchesNames(List<String> path) {
+    return matches(path, true);
+  }
+
+  /** Returns a pattern that matches at least the paths whose names this one matches. */
+  public PathPattern aroundNames() {
+    return of(
+        nodes.stream()
+            .map(
+                node ->
+                    wild(node)
+                        ? (node.startsWith("*") ? "" : "*") + node + (node.endsWith("*") ? "" : "*")
+                        : node)
+            .toList());
+  }
+
+  private boolean matches(List<String> path, boolean byName) {
     int at = 0;
     int from = 0;
     // After a mismatch, the last ** takes one more node. Earlier ones never need to.
@@ -158,7 +182,7 @@ public final class PathPattern {
         retryFrom = ++from;
       } else if (node != null
           && !path.get(from).equals(ANY_NODES)
-          && nodeMatches(node, path.get(from))) {
+          && nodeMatches(node, byName && wild(node) ? nameOf(path.get(from)) : path.get(from))) {
         at++;
         from++;
       } else if (retryAt >= 0) {

@@ -58,7 +58,9 @@ class OpenApiTest {
   }
 
   private static boolean servesPages(Route route) {
-    return route.path().startsWith("/console") || route.path().equals("/");
+    return route.path().startsWith("/console")
+        || route.path().equals("/data/*")
+        || route.path().equals("/");
   }
 
   @Test

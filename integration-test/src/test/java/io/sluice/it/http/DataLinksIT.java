@@ -83,7 +83,9 @@ class DataLinksIT {
         "INSERT INTO root.mixed.`a,b`(time, note) VALUES (2026-10-25T01:45:00Z, '007; \"°C\"')");
   }
 
-  /** Each site has another type, and one point arrives after its neighbors were flushed. */
+  /**
+   * Each site has another type, one point arrives after its neighbors were flushed, and one is NaN.
+   */
   private static void writeOvens() throws Exception {
     var random = new Random(1);
     long firstMs = (System.currentTimeMillis() / HOUR_MS - 100) * HOUR_MS;
@@ -105,6 +107,9 @@ class DataLinksIT {
       }
     }
     sql.run("FLUSH");
+    sql.run(
+        "INSERT INTO root.site_float.line.oven(time, temp) VALUES (%d, NaN)"
+            .formatted(firstMs - 1));
     sql.run(late.toArray(String[]::new));
   }
 
@@ -183,18 +188,18 @@ class DataLinksIT {
             "root.mixed.`a,b`.note|a,b|TEXT|nan",
             "root.mixed.`a,b`.running|a,b|BOOLEAN|nan");
     assertThat(pandasRows("latest.csv" + MIXED, "measurement value text"))
-        .containsExactly("heat|nan|NaN", "id|8.0|nan", "note|nan|007; \"°C\"", "running|0.0|nan");
+        .containsExactly("heat|nan|NaN", "id|8.0|", "note|nan|007; \"°C\"", "running|0.0|");
     assertThat(pandasRows("readings.csv" + range, "time utc_offset value text"))
         .containsExactly(
-            "2026-10-25 02:30:00|120|21.1|nan",
+            "2026-10-25 02:30:00|120|21.1|",
             "2026-10-25 02:30:00|60|nan|NaN",
-            "2026-10-25 02:30:00|120|7.0|nan",
-            "2026-10-25 02:30:00|60|8.0|nan",
+            "2026-10-25 02:30:00|120|7.0|",
+            "2026-10-25 02:30:00|60|8.0|",
             "2026-10-25 02:30:00|120|nan|=1+1",
             "2026-10-25 02:30:00|60|nan|NA",
             "2026-10-25 02:45:00|60|nan|007; \"°C\"",
-            "2026-10-25 02:30:00|120|1.0|nan",
-            "2026-10-25 02:30:00|60|0.0|nan");
+            "2026-10-25 02:30:00|120|1.0|",
+            "2026-10-25 02:30:00|60|0.0|");
     String held = "&every=1h&hold=true&functions=avg,coverage";
     assertThat(pandasRows("windows.csv" + range.replace("**", "*.running") + held, "avg coverage"))
         .containsExactly("1.0|0.5", "0.5|1.0");
@@ -209,12 +214,17 @@ class DataLinksIT {
         IntStream.range(0, WHOLE_NUMBERS)
             .mapToObj("(%d, 1)"::formatted)
             .collect(joining(",", "INSERT INTO root.sums.d(time, a) VALUES ", "")),
-        "INSERT INTO root.sums.d(time, b) VALUES (1, 0.25), (2, 0.125)");
+        "INSERT INTO root.sums.d(time, b) VALUES (1, 0.25), (2, 0.125)",
+        "INSERT INTO root.sums.d(time, c) VALUES (1, 'a,b')");
     String sum =
-        "SELECT sum(value), typeof(max(time)) FROM read_csv('%s/data/readings.csv?series=root.sums.d.%%2A&from=1970-01-01')"
-            .formatted(plain);
+        script
+            .replaceFirst(
+                "windows\\.csv[^']*", "readings.csv?series=root.sums.d.%2A&from=1970-01-01")
+            .replace("site, max(avg)", "sum(value), typeof(max(time)), length(max(text))")
+            .replace(", 'avg': 'DOUBLE'", "")
+            .replaceFirst("WHERE .*", "");
 
-    assertThat(duckdb(script + sum).lines()).endsWith(WHOLE_NUMBERS + ".375,TIMESTAMP");
+    assertThat(duckdb(sum).lines()).endsWith(WHOLE_NUMBERS + ".375,TIMESTAMP,3");
   }
 
   @Test
@@ -256,7 +266,7 @@ class DataLinksIT {
     ExternalProgram.assumeInstalled(PG_CTL, CURL);
     sql.run(
         "CREATE USER copy 'a-password'", "GRANT USER copy PRIVILEGES READ_TIMESERIES ON root.**");
-    String query = "SELECT site, max(avg) * 4 FROM oven GROUP BY 1 ORDER BY 1";
+    String query = "SELECT site, max(avg) * 4 FROM oven WHERE avg <> 'NaN' GROUP BY 1 ORDER BY 1";
     List<String> sums =
         PEAKS.entrySet().stream()
             .map(peak -> peak.getKey() + "|" + (int) (peak.getValue() * 4))

@@ -8,16 +8,10 @@ import io.sluice.sql.statement.CalendarWindows;
 import java.time.DateTimeException;
 import java.time.LocalTime;
 import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
-import java.time.format.ResolverStyle;
 import java.util.List;
 
 /** Builds the windows of GROUP BY that follow the clocks of a time zone. */
 final class CalendarBuilder {
-  private static final DateTimeFormatter TIME_OF_DAY =
-      DateTimeFormatter.ofPattern("H:mm").withResolverStyle(ResolverStyle.STRICT);
-  private static final int SHIFTS_MAX = 96;
-
   private CalendarBuilder() {}
 
   static CalendarWindows of(SqlGrammar.ByCalendarContext context, TimePrecision precision) {
@@ -44,8 +38,9 @@ final class CalendarBuilder {
   }
 
   private static List<LocalTime> starts(SqlGrammar.ShiftsContext shifts) {
-    if (shifts.STRING().size() > SHIFTS_MAX) {
-      throw ParseRefusal.semantic("A day can have at most " + SHIFTS_MAX + " shifts");
+    if (shifts.STRING().size() > CalendarWindows.SHIFTS_MAX) {
+      throw ParseRefusal.semantic(
+          "A day can have at most " + CalendarWindows.SHIFTS_MAX + " shifts");
     }
     return shifts.STRING().stream()
         .map(text -> timeOfDay(Words.unquoted(text.getText())))
@@ -56,7 +51,7 @@ final class CalendarBuilder {
 
   private static LocalTime timeOfDay(String text) {
     try {
-      return LocalTime.parse(text, TIME_OF_DAY);
+      return LocalTime.parse(text, CalendarWindows.SHIFT_START);
     } catch (DateTimeException invalid) {
       throw ParseRefusal.semantic(
           "A shift begins at a time from '00:00' to '23:59', not at " + ParseRefusal.shown(text));

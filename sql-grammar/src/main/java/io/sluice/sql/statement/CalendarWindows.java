@@ -7,6 +7,8 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.ResolverStyle;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.TemporalAdjusters;
 import java.time.zone.ZoneOffsetTransition;
@@ -21,6 +23,13 @@ import java.util.List;
  * @param starts the times of day at which windows start, in ascending order
  */
 public record CalendarWindows(Unit unit, TimeBase base, List<LocalTime> starts) {
+  /** The format in which users write the start of a shift. */
+  public static final DateTimeFormatter SHIFT_START =
+      DateTimeFormatter.ofPattern("H:mm").withResolverStyle(ResolverStyle.STRICT);
+
+  /** The number of shifts that a day can have. */
+  public static final int SHIFTS_MAX = 96;
+
   /** The largest change of the clocks for daylight saving time. */
   private static final Duration CLOCK_CHANGE_MAX = Duration.ofHours(2);
 

@@ -16,7 +16,9 @@ import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.session.Session;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +31,9 @@ final class Exchange implements AutoCloseable {
   private static final int ANONYMOUS_BODY_BYTES_MAX = 4 << 10;
   private static final String RETRY_AFTER_SECONDS = "5";
 
+  /** Links whose clients have given up would otherwise delay the others for many minutes. */
+  private static final int LINK_WAIT_SECONDS_MAX = 60;
+
   private final HttpServer.Shared server;
   private final String address;
   private final MemoryBudget.Share responseMemory;
@@ -37,22 +42,32 @@ final class Exchange implements AutoCloseable {
   private RequestBody body;
   private boolean gzip;
   private Session session;
+  private final long arrivedMs;
 
   Exchange(HttpServer.Shared server, String address) {
     this.server = server;
     this.address = address;
+    this.arrivedMs = server.clock().nowMs();
     this.responseMemory = server.responseMemory().new Share();
   }
 
   /** Finds the route, and rejects what can be rejected without a login and without the body. */
   void begin(HttpRequest request, boolean encrypted) throws HttpException {
     checkDecoded(request.decoderResult());
-    head = headOf(request, request.uri(), encrypted);
-    route = server.router().find(head);
-    if (route.link()) {
+    try {
+      head = headOf(request, Map.of(), encrypted);
+      route = server.router().find(head);
       // curl and some spreadsheets send the letters of a pasted name without percent escapes.
-      head = headOf(request, new String(request.uri().getBytes(ISO_8859_1), UTF_8), encrypted);
+      String uri =
+          route.link() ? new String(request.uri().getBytes(ISO_8859_1), UTF_8) : request.uri();
+      head = headOf(request, decoder(uri).parameters(), encrypted);
+    } catch (IllegalArgumentException e) {
+      throw HttpException.badRequest(
+          "The URI contains an invalid percent escape. Write a percent sign as %25.");
+    }
+    if (route.link()) {
       checkLink();
+      responseMemory.markAsDownload();
     }
     if (!encrypted && !server.security().get().plainClients()) {
       throw new HttpException(
@@ -73,16 +88,15 @@ final class Exchange implements AutoCloseable {
             HttpUtil.getContentLength(request, -1L));
   }
 
-  private RequestHead headOf(HttpRequest request, String uriText, boolean encrypted)
-      throws HttpException {
-    try {
-      QueryStringDecoder uri =
-          QueryStringDecoder.builder().semicolonIsNormalChar(true).build(uriText);
-      return new RequestHead(
-          request.method(), uri.path(), uri.parameters(), request.headers(), address, encrypted);
-    } catch (IllegalArgumentException e) {
-      throw HttpException.badRequest("The URI contains an invalid percent escape.");
-    }
+  private RequestHead headOf(
+      HttpRequest request, Map<String, List<String>> parameters, boolean encrypted) {
+    String path = decoder(request.uri()).path();
+    return new RequestHead(
+        request.method(), path, parameters, request.headers(), address, encrypted);
+  }
+
+  private static QueryStringDecoder decoder(String uri) {
+    return QueryStringDecoder.builder().semicolonIsNormalChar(true).build(uri);
   }
 
   private void checkLink() throws HttpException {
@@ -142,6 +156,11 @@ final class Exchange implements AutoCloseable {
   /** Runs the handler, and releases the session and the body. Blocks. */
   Response run() {
     try {
+      if (route.link() && server.clock().nowMs() - arrivedMs > LINK_WAIT_SECONDS_MAX * 1_000L) {
+        throw HttpException.overloaded(
+            "The link has waited for others for more than %d seconds. Request it again later."
+                .formatted(LINK_WAIT_SECONDS_MAX));
+      }
       if (gzip && body.length() > 0) {
         body.gunzip();
       }

@@ -13,6 +13,7 @@ final class MemoryBudget {
   private final long shareBytesMax;
   private final Supplier<HttpException> shareTooLarge;
   private final AtomicLong used = new AtomicLong();
+  private final AtomicLong usedByDownloads = new AtomicLong();
 
   MemoryBudget(
       String purpose, long bytesMax, long shareBytesMax, Supplier<HttpException> shareTooLarge) {
@@ -29,18 +30,29 @@ final class MemoryBudget {
   /** The part of one request. One thread at a time may use it. */
   final class Share implements AutoCloseable {
     private long held;
+    private boolean download;
+
+    /**
+     * Marks an empty share that a slow client can hold for long. Such shares can fill the budget,
+     * so the others may then exceed it by an eighth.
+     */
+    void markAsDownload() {
+      download = true;
+    }
 
     void reserve(long bytes) throws HttpException {
       if (held + bytes > shareBytesMax) {
         throw shareTooLarge.get();
       }
-      if (used.addAndGet(bytes) > bytesMax) {
+      long extraBytes = download ? 0 : Math.min(usedByDownloads.get(), bytesMax / 8);
+      if (used.addAndGet(bytes) > bytesMax + extraBytes) {
         used.addAndGet(-bytes);
         throw HttpException.overloaded(
             "The %d bytes of memory for HTTP %s are in use. Retry later."
                 .formatted(bytesMax, purpose));
       }
       held += bytes;
+      usedByDownloads.addAndGet(download ? bytes : 0);
     }
 
     long bytesMax() {
@@ -49,6 +61,7 @@ final class MemoryBudget {
 
     void release(long bytes) {
       held -= bytes;
+      usedByDownloads.addAndGet(download ? -bytes : 0);
       used.addAndGet(-bytes);
     }
 

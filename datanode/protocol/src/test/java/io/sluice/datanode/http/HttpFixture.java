@@ -44,6 +44,10 @@ public abstract class HttpFixture {
   protected Authenticator authenticator = new PasswordAuthenticator(sessions);
 
   protected volatile PortSecurity security = PortSecurity.NONE;
+
+  /** Advances the clock of the server. */
+  protected volatile long skippedMs;
+
   private HttpServer server;
 
   private final class FakeUsers implements Users.Source {
@@ -86,7 +90,7 @@ public abstract class HttpFixture {
               authenticator,
               () -> security,
               cluster.meters,
-              MonotonicClock.SYSTEM);
+              () -> MonotonicClock.SYSTEM.nowMs() + skippedMs);
     }
     return server.port();
   }

@@ -69,13 +69,21 @@ final class CellFormat {
         .collect(joining(separator()));
   }
 
-  /** Returns the cell of a name, which is empty if there is none. */
+  /**
+   * Returns the cell of a name, which is empty if there is none. A spreadsheet can be told to keep
+   * quoted names such as 007 or Dec-24 as text.
+   */
   String name(String name) {
-    return name == null || name.isEmpty() ? "" : text(name);
+    if (name == null || name.isEmpty()) {
+      return "";
+    }
+    return guarded || CsvQuoting.needsQuotes(name) || name.contains(separator())
+        ? CsvQuoting.quoted(guard(name))
+        : name;
   }
 
   /**
-   * Returns two cells: a finite number and nothing, or else nothing and a text.
+   * Returns two cells: a finite number and nothing, or else nothing and a quoted text.
    *
    * @param value as from {@link ColumnText#of}, or null if it is unknown
    */
@@ -87,7 +95,8 @@ final class CellFormat {
     if (number != null) {
       return number + separator();
     }
-    return separator() + text(type == TSDataType.TIMESTAMP ? isoTime(value) : value);
+    String text = type == TSDataType.TIMESTAMP ? isoTime(value) : value;
+    return separator() + CsvQuoting.quoted(guard(text));
   }
 
   /** Returns the cell of an aggregate, in which NaN and the infinities are spelled out. */
@@ -114,20 +123,6 @@ final class CellFormat {
   private String isoTime(String timestamp) {
     long time = Long.parseLong(timestamp);
     return base.shown(time) + base.dateTime(time).getOffset();
-  }
-
-  /**
-   * Spreadsheets can split a line at commas, semicolons and tabs at once. Some can also be told to
-   * keep a quoted field such as 007 as text.
-   */
-  private String text(String given) {
-    String text = guard(given);
-    boolean quoted =
-        CsvQuoting.needsQuotes(text)
-            || !Character.isLetter(text.charAt(0))
-            || text.indexOf(';') >= 0
-            || text.indexOf('\t') >= 0;
-    return quoted ? CsvQuoting.quoted(text) : text;
   }
 
   private String guard(String text) {

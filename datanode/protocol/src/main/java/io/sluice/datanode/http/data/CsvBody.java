@@ -31,7 +31,6 @@ final class CsvBody {
   private final StringBuilder text = new StringBuilder().append(BYTE_ORDER_MARK);
   private final SortedMap<Integer, List<byte[]>> sections = new TreeMap<>();
   private int section;
-  private boolean rowStarted;
   private long usedBytes;
   private long reservedBytes;
 
@@ -40,31 +39,44 @@ final class CsvBody {
     this.separator = separator;
   }
 
-  /** Appends one or more cells that {@link CellFormat} has written. */
-  CsvBody add(String cells) {
-    text.append(rowStarted ? separator : "").append(cells);
-    rowStarted = true;
+  /** Begins a row with one or more cells that {@link CellFormat} has written. */
+  CsvBody beginRow(String cells) throws StatusException {
+    append(cells);
     return this;
   }
 
-  /** Appends cells that need no quotes. */
-  CsvBody add(List<String> headings) {
+  /** Begins a row with cells that need no quotes. */
+  CsvBody beginRow(List<String> headings) throws StatusException {
+    return beginRow(String.join(separator, headings));
+  }
+
+  /** Continues the last row of the current section. */
+  CsvBody add(String cells) throws StatusException {
+    text.append(separator);
+    append(cells);
+    return this;
+  }
+
+  CsvBody add(List<String> headings) throws StatusException {
     return add(String.join(separator, headings));
   }
 
-  void endRow() throws StatusException {
+  void endRow() {
     text.append("\r\n");
-    rowStarted = false;
-    if (text.length() >= PART_CHARS) {
-      endPart();
-    }
   }
 
-  /** Adds the following rows to a section. The first section, which is in use at first, is 0. */
+  /** Adds the following cells to a section. The first section, which is in use at first, is 0. */
   void useSection(int index) throws StatusException {
     if (index != section) {
       endPart();
       section = index;
+    }
+  }
+
+  private void append(String cells) throws StatusException {
+    text.append(cells);
+    if (text.length() >= PART_CHARS) {
+      endPart();
     }
   }
 

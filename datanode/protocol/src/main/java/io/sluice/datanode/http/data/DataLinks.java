@@ -1,5 +1,7 @@
 package io.sluice.datanode.http.data;
 
+import static java.util.stream.Collectors.joining;
+
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -14,6 +16,7 @@ import io.sluice.datanode.http.Response;
 import io.sluice.datanode.http.Route;
 import io.sluice.storage.point.SeriesInfo;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -21,6 +24,7 @@ import java.util.stream.Stream;
 /** Serves the tables below {@code /data/}. Thread-safe. */
 public final class DataLinks {
   private static final int TIMEOUT_SECONDS = 60;
+  private static final int TYPICAL_ROW_BYTES = 100;
 
   private final WallClock wallClock;
   private final MonotonicClock clock;
@@ -31,11 +35,23 @@ public final class DataLinks {
     this.clock = clock;
   }
 
-  /** Returns a route for each table. */
+  /** Returns a route for each table, and one that names them to a client that asks for another. */
   public List<Route> routes() {
-    return Stream.of(Table.values())
-        .map(table -> Route.ofLink("/data/" + table.fileName(), request -> answer(table, request)))
-        .toList();
+    List<Route> routes = new ArrayList<>();
+    for (Table table : Table.values()) {
+      routes.add(Route.ofLink("/data/" + table.fileName(), request -> answer(table, request)));
+    }
+    routes.add(
+        Route.ofLink(
+            "/data/*",
+            request -> {
+              throw new HttpException(
+                  HttpResponseStatus.NOT_FOUND,
+                  Stream.of(Table.values())
+                      .map(Table::fileName)
+                      .collect(joining(", ", "There is no such table. Use one of these: ", ".")));
+            }));
+    return routes;
   }
 
   private Response answer(Table table, Request request) throws HttpException {
@@ -59,13 +75,18 @@ public final class DataLinks {
     var queries = new LinkQueries(request.session(), link, deadline);
     CellFormat format = link.format();
     var body = new CsvBody(request, format.separator());
-    List<SeriesInfo> series = queries.series();
+    var resolver =
+        new LinkSeries(request.session().schema(), link, request.responseBytesMax(), queries);
+    List<SeriesInfo> series = resolver.resolve();
     switch (link.table()) {
       case SERIES -> new SeriesTable(format, body).write(series);
       case LATEST -> new PointTable(queries, format, body).writeLatest(series);
       case READINGS ->
           new PointTable(queries, format, body).writeReadings(series, link.hold() != null);
-      case WINDOWS -> new WindowTable(queries, link.windowing(), format, body).write(series);
+      case WINDOWS -> {
+        new WindowTable(queries, link.windowing(), format, body).write(series);
+        resolver.requireSameTypes(series);
+      }
     }
     return body.finish();
   }
@@ -79,8 +100,11 @@ public final class DataLinks {
           new HttpException(
               HttpResponseStatus.BAD_REQUEST,
               code,
-              "The table exceeds this node's limit of %d bytes. %s"
-                  .formatted(request.responseBytesMax(), table.remedy));
+              "The table exceeds this node's limit of %d bytes, which is about %d rows. %s"
+                  .formatted(
+                      request.responseBytesMax(),
+                      request.responseBytesMax() / TYPICAL_ROW_BYTES,
+                      table.remedy));
       case StatusCode.QUERY_TIMEOUT ->
           new HttpException(
               HttpResponseStatus.GATEWAY_TIMEOUT,

@@ -47,7 +47,8 @@ final class LinkParameters {
   String require(String name, String example) throws HttpException {
     if (!has(name)) {
       throw HttpException.badRequest(
-          "The parameter %s is missing. Add it, as in %s=%s.".formatted(name, name, example));
+          "The parameter %s is missing. Add it, as in %s=%s. If the link has a #, write it as %%23."
+              .formatted(name, name, example));
     }
     return get(name, "");
   }

@@ -4,7 +4,6 @@ import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.thread.Backoff;
-import io.sluice.common.value.Quality;
 import io.sluice.datanode.result.ResultColumn;
 import io.sluice.datanode.session.Cursor;
 import io.sluice.datanode.session.Session;
@@ -14,8 +13,6 @@ import io.sluice.sql.statement.Select;
 import io.sluice.sql.statement.Slice;
 import io.sluice.storage.point.SeriesInfo;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.apache.tsfile.read.common.block.TsBlock;
 
 /** Runs the queries of one link with its user's privileges, all within one deadline. */
@@ -34,35 +31,6 @@ final class LinkQueries {
     this.session = session;
     this.link = link;
     this.deadline = deadline;
-  }
-
-  /**
-   * Returns the series that the link selects, ordered by path.
-   *
-   * @throws StatusException 508 if a pattern selects none, which would silently empty a report
-   */
-  List<SeriesInfo> series() throws StatusException {
-    Map<String, SeriesInfo> byPath = new TreeMap<>();
-    for (PathPattern pattern : link.patterns()) {
-      requireTime();
-      List<SeriesInfo> found =
-          link.table() == Table.SERIES
-              ? session.schema().findSeries(pattern.toString())
-              : session.schema().findReadableSeries(pattern.toString());
-      List<SeriesInfo> selected =
-          found.stream()
-              .filter(one -> Quality.isSelectedBy(pattern, one.spec().measurement()))
-              .toList();
-      if (selected.isEmpty()) {
-        throw new StatusException(
-            StatusCode.PATH_NOT_EXIST,
-            ("No series that you may read matches %s. Check the spelling and the letter case. To"
-                    + " select all series below a path, add .** to it.")
-                .formatted(LinkParameters.shown(pattern.toString())));
-      }
-      selected.forEach(one -> byPath.put(one.key().path(), one));
-    }
-    return List.copyOf(byPath.values());
   }
 
   static Expression pathOf(SeriesInfo series) {
@@ -127,8 +95,8 @@ final class LinkQueries {
         });
   }
 
-  /** Returns the milliseconds that are left. */
-  private long requireTime() throws StatusException {
+  /** Returns the milliseconds that are left, or fails with code 720. */
+  long requireTime() throws StatusException {
     long leftMs = deadline.leftMs();
     if (leftMs == 0) {
       throw new StatusException(StatusCode.QUERY_TIMEOUT, "The deadline has passed.");

@@ -13,16 +13,21 @@ import io.sluice.sql.time.DurationText;
 import io.sluice.sql.time.TimeContext;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.LocalTime;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads the times and durations among the parameters of a link. */
 final class LinkTimes {
   /** Only lower case is accepted, because SQL would read {@code 6M} as six minutes. */
-  private static final Pattern DURATION = Pattern.compile("(?:\\d++(?:y|mo|ms|us|ns|[wdhms]))++");
+  private static final Pattern AMOUNT = Pattern.compile("(\\d++)(y|mo|ms|us|ns|[wdhms])");
+
+  private static final Pattern DURATION = Pattern.compile("(?:" + AMOUNT + ")++");
 
   private static final Pattern RELATIVE = Pattern.compile("now|(?:now)?-(" + DURATION + ")");
 
@@ -35,6 +40,10 @@ final class LinkTimes {
           "day", CalendarWindows.Unit.DAY,
           "week", CalendarWindows.Unit.WEEK,
           "month", CalendarWindows.Unit.MONTH);
+
+  private static final String EVERY_ADVICE =
+      "Use a duration such as 15m, or hour, day, week or month, or the starts of shifts, such as"
+          + " 06:00,14:00,22:00.";
 
   private final LinkParameters parameters;
   private final TimeContext context;
@@ -67,9 +76,10 @@ final class LinkTimes {
   }
 
   private TimeRange between(long from, long to) throws HttpException {
-    if (from > to) {
+    // A range from today until now is empty at midnight, which is no mistake.
+    if (from > to || (from == to && parameters.has("to"))) {
       throw HttpException.badRequest(
-          "The time range begins at %s, after its end at %s. Change from or to."
+          "The time range begins at %s, which is not before its end at %s. Change from or to. For one day, to must be the next day."
               .formatted(base().shown(from), base().shown(to)));
     }
     return new TimeRange(from, Long.MAX_VALUE).intersect(TimeRange.before(to));
@@ -80,10 +90,8 @@ final class LinkTimes {
     Matcher relative = RELATIVE.matcher(text);
     if (relative.matches()) {
       try {
-        return text.equals("now")
-            ? context.now()
-            : context.shift(context.now(), /* back= */ true, relative.group(1));
-      } catch (ParseRefusal e) {
+        return text.equals("now") ? context.now() : ago(relative.group(1));
+      } catch (ParseRefusal | ArithmeticException | DateTimeException | NumberFormatException e) {
         throw parameters.invalid(name, "Use a shorter duration.");
       }
     }
@@ -97,7 +105,25 @@ final class LinkTimes {
                 parameters.invalid(
                     name,
                     "Use a date or time such as 2026-03-01 or 2026-03-01T08:00, now, today, or an"
-                        + " offset such as -90m, -7d or -6mo."));
+                        + " offset such as -90m, -7d or -6mo."
+                        + (base().precision() == TimePrecision.NANOSECOND
+                            ? " Nanoseconds cover the years 1678 to 2261."
+                            : "")));
+  }
+
+  /** Days and weeks follow the calendar too, so that {@code -1d} is always on the previous day. */
+  private long ago(String duration) {
+    long time = context.now();
+    for (Matcher part = AMOUNT.matcher(duration); part.find(); ) {
+      long amount = Long.parseLong(part.group(1));
+      time =
+          switch (part.group(2)) {
+            case "d" -> base().timestamp(base().dateTime(time).minusDays(amount));
+            case "w" -> base().timestamp(base().dateTime(time).minusWeeks(amount));
+            default -> context.shift(time, /* back= */ true, part.group());
+          };
+    }
+    return time;
   }
 
   /**
@@ -106,12 +132,10 @@ final class LinkTimes {
    */
   GroupBy.Windows windows() throws HttpException {
     TimeRange times = range();
-    CalendarWindows.Unit unit = CALENDAR_UNITS.get(parameters.require("every", "1h"));
-    CalendarWindows calendar = unit == null ? null : new CalendarWindows(unit, base());
+    CalendarWindows calendar = calendar(parameters.require("every", "1h"));
     CalendarDuration length =
         calendar == null
-            ? new CalendarDuration(
-                0, ticks("every", "Use 15m, 8h or the like, or hour, day, week or month."))
+            ? new CalendarDuration(0, ticks("every", EVERY_ADVICE))
             : calendar.nominalLength();
     if (RELATIVE.matcher(parameters.get("from", "")).matches()) {
       long first =
@@ -122,6 +146,29 @@ final class LinkTimes {
       times = new TimeRange(Math.min(first, times.first()), times.last());
     }
     return new GroupBy.Windows(times, length, length, /* endsIncluded= */ false, calendar);
+  }
+
+  /** Returns null unless the windows follow the clocks of the zone. */
+  private CalendarWindows calendar(String every) throws HttpException {
+    if (!every.contains(":")) {
+      CalendarWindows.Unit unit = CALENDAR_UNITS.get(every);
+      return unit == null ? null : new CalendarWindows(unit, base());
+    }
+    try {
+      List<LocalTime> starts =
+          Stream.of(every.split(",", -1))
+              .map(start -> LocalTime.parse(start.strip(), CalendarWindows.SHIFT_START))
+              .distinct()
+              .sorted()
+              .toList();
+      if (starts.size() > CalendarWindows.SHIFTS_MAX) {
+        throw parameters.invalid(
+            "every", "A day can have at most %d shifts.".formatted(CalendarWindows.SHIFTS_MAX));
+      }
+      return new CalendarWindows(CalendarWindows.Unit.SHIFT, base(), starts);
+    } catch (DateTimeException e) {
+      throw parameters.invalid("every", EVERY_ADVICE);
+    }
   }
 
   /** Returns how values are held, or null if they are not. */

@@ -13,12 +13,15 @@ import org.apache.tsfile.read.common.block.TsBlock;
 
 /** Writes a row for each point. */
 record PointTable(LinkQueries queries, CellFormat format, CsvBody body) {
+  /** A text is copied about this often on its way into the response. */
+  private static final int TEXT_COPIES = 4;
+
   private record Point(long time, TSDataType type, String value) {}
 
   /** Writes the latest point of each series that has one. */
   void writeLatest(List<SeriesInfo> series) throws StatusException {
     writeHeader();
-    for (Batch batch : Batch.split(series, Batch.SERIES_MAX)) {
+    for (Batch batch : Batch.splitForValues(series, Batch.SERIES_MAX)) {
       Map<String, Point> byPath = new HashMap<>();
       queries.latest(
           batch.series(),
@@ -43,7 +46,7 @@ record PointTable(LinkQueries queries, CellFormat format, CsvBody body) {
   void writeReadings(List<SeriesInfo> series, boolean held) throws StatusException {
     writeHeader();
     // A held series would repeat its value at the points of the others.
-    for (Batch batch : Batch.split(series, held ? 1 : Batch.MERGED_SERIES_MAX)) {
+    for (Batch batch : Batch.splitForValues(series, held ? 1 : Batch.MERGED_SERIES_MAX)) {
       List<String> names = batch.series().stream().map(format::names).toList();
       queries.readings(
           batch.series(),
@@ -67,18 +70,24 @@ record PointTable(LinkQueries queries, CellFormat format, CsvBody body) {
   }
 
   private void writeHeader() throws StatusException {
-    body.add(CellFormat.TIME).add(CellFormat.NAMES).add(List.of("value", "text")).endRow();
+    body.beginRow(CellFormat.TIME).add(CellFormat.NAMES).add(List.of("value", "text")).endRow();
   }
 
   private void write(String names, Point point) throws StatusException {
-    body.add(format.time(point.time()))
+    body.beginRow(format.time(point.time()))
         .add(names)
         .add(format.point(point.type(), point.value()))
         .endRow();
   }
 
-  private static String text(ResultColumn described, TsBlock block, int row) {
+  private String text(ResultColumn described, TsBlock block, int row) throws StatusException {
     Column column = block.getColumn(described.block());
-    return column.isNull(row) ? null : ColumnText.of(described.type(), column, row);
+    if (column.isNull(row)) {
+      return null;
+    }
+    if (described.type().isBinary()) {
+      body.expect((long) TEXT_COPIES * column.getBinary(row).getLength());
+    }
+    return ColumnText.of(described.type(), column, row);
   }
 }

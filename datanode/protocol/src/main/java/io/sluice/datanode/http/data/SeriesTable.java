@@ -9,12 +9,12 @@ import java.util.List;
 /** Writes a row for each series. */
 record SeriesTable(CellFormat format, CsvBody body) {
   void write(List<SeriesInfo> series) throws StatusException {
-    body.add(CellFormat.NAMES).add(List.of("type", "unit", "alias")).endRow();
+    body.beginRow(CellFormat.NAMES).add(List.of("type", "unit", "alias")).endRow();
     for (SeriesInfo one : series) {
       SeriesProperties properties = one.properties();
       String unit = properties.attributes().getOrDefault("unit", properties.tags().get("unit"));
       String alias = properties.alias() == null ? null : PathPattern.nameOf(properties.alias());
-      body.add(format.names(one))
+      body.beginRow(format.names(one))
           .add(one.spec().type().name())
           .add(format.name(unit))
           .add(format.name(alias))

@@ -5,6 +5,7 @@ import io.sluice.datanode.http.ColumnText;
 import io.sluice.datanode.http.HttpException;
 import io.sluice.datanode.result.ResultColumn;
 import io.sluice.sql.expression.Expression;
+import io.sluice.sql.statement.CalendarWindows;
 import io.sluice.sql.statement.GroupBy;
 import io.sluice.storage.point.SeriesInfo;
 import java.time.Duration;
@@ -26,6 +27,9 @@ final class WindowTable {
   private final CellFormat format;
   private final CsvBody body;
 
+  /** The rows of the wide layout that the current batch has written. */
+  private int wideRows;
+
   /** Some windows of all series of one query. */
   private record Results(List<ResultColumn> columns, TsBlock block) {}
 
@@ -38,6 +42,13 @@ final class WindowTable {
   }
 
   void write(List<SeriesInfo> series) throws HttpException, StatusException {
+    for (WindowFunction function : functions) {
+      if (series.stream().noneMatch(one -> function.appliesTo(one.spec().type()))) {
+        throw HttpException.badRequest(
+            "%s needs numbers or booleans, but no selected series has them. Use functions=count, or get the values from readings.csv."
+                .formatted(function.word()));
+      }
+    }
     if (windowing.wide()) {
       writeWide(series);
     } else {
@@ -46,7 +57,7 @@ final class WindowTable {
   }
 
   private void writeLong(List<SeriesInfo> series) throws StatusException {
-    body.add(CellFormat.TIME)
+    body.beginRow(CellFormat.TIME)
         .add(CellFormat.NAMES)
         .add(functions.stream().map(WindowFunction::word).toList())
         .endRow();
@@ -66,7 +77,7 @@ final class WindowTable {
       body.useSection(batch.first() + index);
       String names = format.names(batch.series().get(index));
       for (int row = 0; row < results.block().getPositionCount(); row++) {
-        body.add(format.time(results.block().getTimeByIndex(row))).add(names);
+        body.beginRow(format.time(results.block().getTimeByIndex(row))).add(names);
         addValues(batch.series(), index, results, row);
         body.endRow();
       }
@@ -79,7 +90,7 @@ final class WindowTable {
           "The link selects %d series, but the wide layout has room for %d. Select fewer series, or remove layout."
               .formatted(series.size(), WIDE_SERIES_MAX));
     }
-    body.add(CellFormat.TIME);
+    body.beginRow(CellFormat.TIME);
     for (SeriesInfo one : series) {
       String path = one.key().path();
       for (WindowFunction function : functions) {
@@ -88,29 +99,45 @@ final class WindowTable {
     }
     body.endRow();
     expectPerWindow(ROW_BYTES_MIN + (long) series.size() * functions.size());
-    queries.windows(
-        calls(series),
-        (columns, block) -> {
-          var results = new Results(columns, block);
-          for (int row = 0; row < block.getPositionCount(); row++) {
-            body.add(format.time(block.getTimeByIndex(row)));
-            for (int index = 0; index < series.size(); index++) {
-              addValues(series, index, results, row);
-            }
-            body.endRow();
-          }
-        });
+    int size = windowing.aggregates().mergesPoints() ? Batch.MERGED_SERIES_MAX : WIDE_SERIES_MAX;
+    for (Batch batch : Batch.split(series, size)) {
+      wideRows = 0;
+      queries.windows(
+          calls(batch.series()),
+          (columns, block) -> writeColumns(batch, series.size(), new Results(columns, block)));
+    }
+  }
+
+  /** If there are several batches, each row is a section that they continue in turn. */
+  private void writeColumns(Batch batch, int seriesCount, Results results) throws StatusException {
+    List<SeriesInfo> series = batch.series();
+    for (int row = 0; row < results.block().getPositionCount(); row++) {
+      body.useSection(series.size() == seriesCount ? 0 : wideRows++);
+      if (batch.first() == 0) {
+        body.beginRow(format.time(results.block().getTimeByIndex(row)));
+      }
+      for (int index = 0; index < series.size(); index++) {
+        addValues(series, index, results, row);
+      }
+      if (batch.first() + series.size() == seriesCount) {
+        body.endRow();
+      }
+    }
   }
 
   /** Rejects too many windows before any is computed. */
   private void expectPerWindow(long bytes) throws StatusException {
     GroupBy.Windows windows = windowing.windows();
-    double longest =
-        windows.length().months() == 0
-            ? (double) windows.length().ticks()
-            : (double) windows.calendar().base().precision().ticks(Duration.ofDays(31));
+    CalendarWindows calendar = windows.calendar();
     double span = (double) windows.times().last() - (double) windows.times().first();
-    body.expect((long) (Math.floor(span / longest) * (double) bytes));
+    double length =
+        (double)
+            (windows.length().months() == 0
+                ? windows.length().ticks()
+                : calendar.base().precision().ticks(Duration.ofDays(31)));
+    // The shifts of a day can differ in length, so a part of a day may have fewer than its share.
+    double count = Math.floor(span / length) - (calendar == null ? 0 : calendar.starts().size());
+    body.expect((long) (Math.max(0, count) * (double) bytes));
   }
 
   /**
@@ -129,7 +156,8 @@ final class WindowTable {
     return calls;
   }
 
-  private void addValues(List<SeriesInfo> series, int index, Results results, int row) {
+  private void addValues(List<SeriesInfo> series, int index, Results results, int row)
+      throws StatusException {
     for (int i = 0; i < functions.size(); i++) {
       WindowFunction function = functions.get(i);
       ResultColumn described = results.columns().get(index * functions.size() + i);

@@ -3,6 +3,7 @@ package io.sluice.datanode.http.data;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -13,16 +14,27 @@ import io.sluice.datanode.http.Response;
 import io.sluice.datanode.http.Route;
 import io.sluice.datanode.routing.FakeRegionAccess;
 import io.sluice.datanode.rpc.LoopbackServer;
+import io.sluice.storage.point.SeriesInfo;
+import io.sluice.storage.point.SeriesSpec;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.tsfile.enums.TSDataType;
+import org.apache.tsfile.file.metadata.enums.CompressionType;
+import org.apache.tsfile.file.metadata.enums.TSEncoding;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,7 +87,8 @@ class DataLinksTest extends LinkFixture {
           readings.csv?series=root.**&from=-6M        | -6mo
           readings.csv?series=root.**&from=2026-02-30 | such as 2026-03-01
           readings.csv?series=root.**&from=-99999999999999999999d | shorter duration
-          readings.csv?series=root.**&from=2027-01-01 | after its end at 2026-03-02T10:20:30
+          readings.csv?series=root.**&from=2027-01-01 | before its end at 2026-03-02T10:20:30
+          readings.csv?series=root.**&from=2026-03-01&to=2026-03-01 | to must be the next day
           readings.csv?series=root.**&from=-1d&hold=1 | Use true, false, or
           windows.csv?series=root.**&from=-1d         | as in every=1h
           """)
@@ -91,6 +104,7 @@ class DataLinksTest extends LinkFixture {
       textBlock =
           """
           every=1mo                              | or hour, day, week or month
+          every=06:00,25:00                      | the starts of shifts
           every=0s                               | or hour, day, week or month
           every=1us                              | or hour, day, week or month
           every=1h&functions=max                 | avg, min_value, max_value
@@ -111,6 +125,7 @@ class DataLinksTest extends LinkFixture {
     assertThat(refusal(404, "latest.csv?series=root.a.d.s&series=root.*.d.S"))
         .contains("matches root.*.d.S.", "letter case");
     assertThat(refusal(404, "series.csv?series=root.a.d")).contains("add .**");
+    assertThat(refusal(404, "latest.xlsx")).contains("series.csv, latest.csv");
   }
 
   @Test
@@ -173,14 +188,18 @@ class DataLinksTest extends LinkFixture {
   }
 
   @Test
-  void lettersNeedNoPercentEscapes() throws Exception {
+  void lettersNeedNoPercentEscapesButAPercentSignDoes() throws Exception {
     run("INSERT INTO root.a.d(time, Öl) VALUES (1, 1)");
 
+    assertThat(unescaped("root.a.d.Öl")).contains(",a,d,Öl,1.0");
+    assertThat(unescaped("root.a.d.`50%`")).contains(" 400 ", "text/plain", "as %25");
+  }
+
+  private String unescaped(String pattern) throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port())) {
-      String request =
-          "GET /data/latest.csv?series=root.a.d.Öl HTTP/1.0\r\nAuthorization: %s\r\n\r\n";
-      socket.getOutputStream().write(request.formatted(ROOT).getBytes(UTF_8));
-      assertThat(new String(socket.getInputStream().readAllBytes(), UTF_8)).contains(",a,d,Öl,1.0");
+      String request = "GET /data/latest.csv?series=%s HTTP/1.0\r\nAuthorization: %s\r\n\r\n";
+      socket.getOutputStream().write(request.formatted(pattern, ROOT).getBytes(UTF_8));
+      return new String(socket.getInputStream().readAllBytes(), UTF_8);
     }
   }
 
@@ -257,6 +276,102 @@ class DataLinksTest extends LinkFixture {
   }
 
   @Test
+  void longPathsAndTextsCountBeforeTheyAreCopied() throws Exception {
+    limitResponses(100_000);
+    String device = "root.w." + "d".repeat(10_000);
+    run(
+        "INSERT INTO %s(time, a, b) VALUES (1, 1, 1)".formatted(device),
+        "INSERT INTO %s.e(time, a, b, c, d, e, f, g, h) VALUES (1%s)"
+            .formatted(device, ",1".repeat(8)),
+        "INSERT INTO root.t.d(time, a, b) VALUES (1, '%s', '%s')"
+            .formatted("x".repeat(20_000), "x".repeat(30_000)));
+    String wide = "windows.csv?layout=wide&from=today&every=day&series=root.w.*.*&functions=";
+
+    assertThat(refusal(400, "latest.csv?series=root.w.**&from=now"))
+        .contains("the 9 series that fit");
+    assertThat(refusal(400, wide + "avg,sum,count,min_value,max_value")).contains("100000 bytes");
+    assertThat(refusal(400, "latest.csv?series=root.t.d.b")).contains("100000 bytes");
+    assertThat(rows("latest.csv?series=root.t.d.a")).hasSize(1);
+  }
+
+  @Test
+  void aQueryHasAtMostOneSeriesOfTexts() {
+    List<SeriesInfo> series =
+        Stream.of(
+                TSDataType.INT32,
+                TSDataType.TEXT,
+                TSDataType.BLOB,
+                TSDataType.STRING,
+                TSDataType.DATE)
+            .map(type -> new SeriesSpec("s", type, TSEncoding.PLAIN, CompressionType.LZ4))
+            .map(spec -> new SeriesInfo("root.a.d", false, spec))
+            .toList();
+
+    assertThat(Batch.splitForValues(series, 20)).map(Batch::first).containsExactly(0, 2, 3, 4);
+  }
+
+  @Test
+  void aSeriesThatChangesDuringARequestFailsIt() throws Exception {
+    String link = "windows.csv?series=root.a.d.*&from=1970-01-01&every=100000d";
+    String delete = "DELETE TIMESERIES root.a.d.on";
+    String insert = "INSERT INTO root.a.d(time, on) VALUES (1, %s)";
+    run(insert.formatted("true"));
+
+    runAfterResolving(delete, insert.formatted("181.5"));
+    assertThat(refusal(503, link)).contains("changed its type");
+    assertThat(columns(link, "avg")).containsExactly("181.5", "1.0");
+    runAfterResolving(delete);
+    assertThat(refusal(503, link)).contains("was deleted");
+  }
+
+  /** A link reads the clock at its start, before it resolves a pattern, and before each query. */
+  private void runAfterResolving(String... statements) {
+    var readings = new AtomicInteger();
+    onTick =
+        () -> {
+          if (readings.incrementAndGet() == 3) {
+            assertThatCode(() -> run(statements)).doesNotThrowAnyException();
+          }
+        };
+  }
+
+  @Test
+  void linksLeaveMemoryForOtherResults() throws Exception {
+    limitResponses(100_000);
+    var holding = new CountDownLatch(2);
+    var finish = new CountDownLatch(1);
+    Route.Handler large =
+        request -> {
+          request.reserveForResponse(100_000);
+          holding.countDown();
+          return awaitResponse(finish);
+        };
+    extraRoutes.add(Route.ofLink("/data/large.csv", large));
+    assertThat(rows("latest.csv?series=root.**")).hasSize(3);
+    await()
+        .until(() -> cluster.meters.get("sluice.http.response.memory.bytes").gauge().value() == 0);
+    List<FutureTask<Integer>> downloads =
+        Stream.generate(() -> new FutureTask<>(() -> get("large.csv").statusCode()))
+            .limit(2)
+            .toList();
+    downloads.forEach(download -> new Thread(download).start());
+    try {
+      assertThat(holding.await(1, TimeUnit.MINUTES)).isTrue();
+      assertThat(query("SELECT s FROM root.a.d")).contains("[[1.0]]");
+    } finally {
+      finish.countDown();
+    }
+    for (FutureTask<Integer> download : downloads) {
+      assertThat(download.get()).isEqualTo(200);
+    }
+  }
+
+  private static Response awaitResponse(CountDownLatch finish) {
+    await().atMost(Duration.ofMinutes(1)).until(() -> finish.getCount() == 0);
+    return Response.empty(HttpResponseStatus.OK);
+  }
+
+  @Test
   void allQueriesOfALinkShareOneDeadline() throws Exception {
     tickMs = 20_000;
     String link = "readings.csv?hold=true&from=today&series=";
@@ -267,15 +382,15 @@ class DataLinksTest extends LinkFixture {
   }
 
   @Test
-  void waitingLinksDelayNoOtherRequest() throws Exception {
+  void waitingLinksDelayNoOtherRequestAndExpire() throws Exception {
     CountDownLatch finish = new CountDownLatch(1);
-    extraRoutes.add(
-        Route.ofLink(
-            "/data/slow.csv",
-            request -> {
-              await().atMost(Duration.ofMinutes(1)).until(() -> finish.getCount() == 0);
-              return Response.empty(HttpResponseStatus.OK);
-            }));
+    var running = new CountDownLatch(2);
+    Route.Handler slow =
+        request -> {
+          running.countDown();
+          return awaitResponse(finish);
+        };
+    extraRoutes.add(Route.ofLink("/data/slow.csv", slow));
     int admitted = 34;
     ExecutorService clients = Executors.newCachedThreadPool();
     try {
@@ -288,10 +403,14 @@ class DataLinksTest extends LinkFixture {
       assertThat(post("/write?db=a", "d s=2 2000000").statusCode()).isEqualTo(204);
       assertThat(query("SELECT count(s) FROM root.a.d")).contains("[[2]]");
 
+      running.await();
+      skippedMs = 61_000;
       finish.countDown();
+      List<Integer> statuses = new ArrayList<>();
       for (int i = 0; i < admitted; i++) {
-        assertThat(answers.take().get()).isEqualTo(200);
+        statuses.add(answers.take().get());
       }
+      assertThat(statuses).containsOnly(200, 503).filteredOn(status -> status == 200).hasSize(2);
     } finally {
       finish.countDown();
       clients.shutdownNow();

@@ -21,12 +21,19 @@ abstract class LinkFixture extends HttpFixture {
   /** The time that passes between two readings of the monotonic clock. */
   volatile long tickMs;
 
+  /** Runs whenever a link reads that clock. */
+  volatile Runnable onTick = () -> {};
+
   private final AtomicLong elapsedMs = new AtomicLong();
 
   @BeforeEach
   void addRoutes() {
-    extraRoutes.addAll(
-        new DataLinks(() -> now.toEpochMilli(), () -> elapsedMs.addAndGet(tickMs)).routes());
+    extraRoutes.addAll(new DataLinks(() -> now.toEpochMilli(), this::tick).routes());
+  }
+
+  private long tick() {
+    onTick.run();
+    return elapsedMs.addAndGet(tickMs);
   }
 
   /** Executes statements as root, in UTC. */

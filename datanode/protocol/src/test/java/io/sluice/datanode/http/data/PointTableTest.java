@@ -2,6 +2,7 @@ package io.sluice.datanode.http.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,13 +23,13 @@ class PointTableTest extends LinkFixture {
           INT64     | 9007199254740993     | 9007199254740993.0,
           FLOAT     | 21.1                 | 21.1,
           DOUBLE    | 1e21                 | 1.0E21,
-          DOUBLE    | NaN                  | ,NaN
+          DOUBLE    | NaN                  | ,"NaN"
           FLOAT     | '-Infinity'          | ,"-Infinity"
           TEXT      | 'on, "off"'          | ,"on, ""off\"""
           TEXT      | ''                   | ,""
           STRING    | '007'                | ,"007"
           STRING    | 'a;b'                | ,"a;b"
-          STRING    | 'null'               | ,null
+          STRING    | 'null'               | ,"null"
           DATE      | '2026-03-01'         | ,"2026-03-01"
           TIMESTAMP | 2026-03-01T08:00:00Z | ,"2026-03-01T09:00:00.000+01:00"
           BLOB      | X'CAFE'              | ,"0xcafe"
@@ -56,7 +57,7 @@ class PointTableTest extends LinkFixture {
 
     assertThat(columns("readings.csv" + link + SINCE, "series", "site", "device", "value", "text"))
         .containsExactly(
-            "root.a.s|a|||x",
+            "root.a.s|a|||\"x\"",
             "root.b.z.a.s|b|z.a|3.0|",
             "root.b.z.s|b|z|1.0|",
             "root.b.z.s|b|z|2.0|");
@@ -117,15 +118,32 @@ class PointTableTest extends LinkFixture {
         "CREATE TIMESERIES root.`17`.`a,b`.`c``d`.`=1+1`(`@x y`) WITH DATATYPE=TEXT ATTRIBUTES(unit='-°C')",
         "INSERT INTO root.`17`.`a,b`.`c``d`(time, `=1+1`) VALUES (1, '=2+2')");
     String names = "\"root.`17`.`a,b`.`c``d`.`=1+1`\",\"17\",\"a,b.c`d\",";
+    String plainNames = names.replace("\"17\"", "17") + "=1+1";
 
     assertThat(rows("latest.csv?series=root.`17`.**"))
-        .containsExactly("1970-01-01 00:00:00.001,0," + names + "\"=1+1\",,\"=2+2\"");
+        .containsExactly("1970-01-01 00:00:00.001,0," + plainNames + ",,\"=2+2\"");
     assertThat(rows("readings.csv?series=root.**&spreadsheet=true" + SINCE))
         .containsExactly("1970-01-01 00:00:00.001,0," + names + "\"'=1+1\",,\"'=2+2\"");
+    run("INSERT INTO root.`17`.`a,b`.`c``d`(time, `=1+1`) VALUES (2, '\0=3')");
+    assertThat(rows("latest.csv?series=root.**&spreadsheet=true").get(0)).endsWith(",\"'\0=3\"");
     assertThat(lines("series.csv?series=root.**&spreadsheet=true"))
         .containsExactly(
             "series,site,device,measurement,type,unit,alias",
             names + "\"'=1+1\",TEXT,\"'-°C\",\"'@x y\"");
+  }
+
+  @Test
+  void aWildcardWithinANodeAlsoMatchesNamesInBackquotes() throws Exception {
+    for (String device : List.of("pump1", "`pump 2`", "`pump.3`", "a_pump", "`a pump`")) {
+      run(
+          "CREATE TIMESERIES root.a.%s.`TI.PV`(heat) WITH DATATYPE=INT32".formatted(device),
+          "CREATE TIMESERIES root.a.%s.`PV.TI` WITH DATATYPE=INT32".formatted(device));
+    }
+
+    assertThat(columns("series.csv?series=root.a.pump*.*PV", "device", "measurement"))
+        .containsExactly("pump 2|TI.PV", "pump.3|TI.PV", "pump1|TI.PV");
+    assertThat(columns("series.csv?series=root.**.a*p.heat", "device"))
+        .containsExactly("a pump", "a_pump");
   }
 
   @Test
@@ -144,7 +162,7 @@ class PointTableTest extends LinkFixture {
   void decimalCommasComeWithSemicolons() throws Exception {
     run("INSERT INTO root.a.d(time, n, t) VALUES (1, -1.5, '1.5')");
 
-    assertThat(lines("latest.csv?series=root.**&decimal=comma&spreadsheet=true"))
+    assertThat(lines("latest.csv?series=root.**&decimal=comma"))
         .containsExactly(
             HEADER.replace(',', ';'),
             "1970-01-01 00:00:00,001;0;root.a.d.n;a;d;n;-1,5;",

@@ -4,6 +4,8 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.status.StatusException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -51,7 +53,8 @@ class WindowTableTest extends LinkFixture {
             "2026-03-02 09:00:00.000,0,root.c.d.s,c,d,s,,,,,0,,,,",
             "2026-03-02 08:00:00.000,0,root.f.d.s,f,d,s,0.5,0.5,0.5,1.5,3,0.5,0.5,0.5,0.0",
             "2026-03-02 09:00:00.000,0,root.f.d.s,f,d,s,,,,,0,,,,");
-    assertThat(columns("windows.csv?series=root.c.d.s" + MORNING, "avg")).containsExactly("", "");
+    assertThat(refusal(400, "windows.csv?series=root.c.d.s&functions=count,last_value" + MORNING))
+        .startsWith("last_value needs numbers");
   }
 
   @Test
@@ -116,6 +119,11 @@ class WindowTableTest extends LinkFixture {
         .isEqualTo(expected.stream().flatMap(row -> Stream.of(row, row)).toList());
     assertThat(columns("windows.csv?series=root.**&every=1h" + range, "measurement", "avg"))
         .isEqualTo(expected);
+    String wide = "windows.csv?series=root.**&layout=wide&every=1s&functions=time_weighted_avg";
+    String values = numbers.stream().map(number -> number + ".0").collect(joining(","));
+    assertThat(rows(wide + "&method=step" + range))
+        .containsExactly(
+            "1970-01-01 00:00:00.000,0," + values, "1970-01-01 00:00:01.000,0," + values);
     assertThat(rows("windows.csv?series=root.a.d.s100*&every=1ms" + range))
         .hasSize(11_000)
         .isSortedAccordingTo(Comparator.comparing(row -> row.substring(26, 40)))
@@ -145,6 +153,7 @@ class WindowTableTest extends LinkFixture {
           from=today&every=8h&zone=Asia/Kolkata        | 2026-03-02 00:00 | 2
           from=2026-03-01T06:00&every=8h               | 2026-03-01 06:00 | 4
           from=-1d&to=today&every=day&zone=Asia/Tokyo  | 2026-03-01 00:00 | 1
+          from=-1d&every=22:00,6:00&zone=Europe/Berlin | 2026-03-01 06:00 | 3
           from=-7d&every=week                          | 2026-02-23 00:00 | 2
           from=-1y&every=month&zone=America/New_York   | 2025-03-01 00:00 | 13
           """)
@@ -164,7 +173,31 @@ class WindowTableTest extends LinkFixture {
 
     assertThat(columns(link + "&from=-1d&every=day", "count")).containsExactly("1", "1");
     assertThat(columns(link + "&from=-2h&every=1h", "count")).containsExactly("1", "0", "0");
-    assertThat(lines(link + "&from=2026-03-01&to=2026-03-01&every=day")).hasSize(1);
+    now = Instant.parse("2026-03-03T00:00:00Z");
+    assertThat(lines(link + "&from=today&every=day")).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2026-03-30T00:15:00+02:00, 2026-03-29", "2026-10-25T23:30:00+01:00, 2026-10-24"})
+  void yesterdayIsOneDayAroundAChangeOfTheClocks(OffsetDateTime time, String day) throws Exception {
+    run("INSERT INTO root.a.d(time, s) VALUES (1, 1)");
+    now = time.toInstant();
+
+    assertThat(
+            columns(
+                "windows.csv?series=root.**&from=-1d&to=today&every=day&zone=Europe/Berlin",
+                "time"))
+        .containsExactly(day + " 00:00:00.000");
+  }
+
+  @Test
+  void windowsCanSpanMoreNanosecondsThanALongHas() throws Exception {
+    cluster.timestampPrecision = "ns";
+    run("INSERT INTO root.a.d(time, s) VALUES (2023-06-01, 1)");
+
+    assertThat(columns("windows.csv?series=root.**&from=1700-01-01&every=36525d", "time", "avg"))
+        .hasSize(4)
+        .endsWith("2000-01-04 00:00:00.000000000|1.0");
   }
 
   @Test
@@ -186,5 +219,11 @@ class WindowTableTest extends LinkFixture {
     assertThat(
             columns(link + "&every=day&from=2026-10-25&to=2026-10-27", "time", "utc_offset", "avg"))
         .containsExactly("2026-10-25 00:00:00.000|120|1.5", "2026-10-26 00:00:00.000|60|");
+    assertThat(
+            columns(
+                link + "&every=06:00,14:00,22:00&from=2026-10-24T22:00&to=2026-10-25T14:00",
+                "time",
+                "avg"))
+        .containsExactly("2026-10-24 22:00:00.000|1.5", "2026-10-25 06:00:00.000|");
   }
 }
