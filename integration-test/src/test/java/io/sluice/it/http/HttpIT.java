@@ -1,6 +1,5 @@
 package io.sluice.it.http;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -97,10 +96,9 @@ class HttpIT {
     command.addAll(List.of("--cacert", authorityPem.toString(), "-u", "root:root"));
     command.addAll(List.of(arguments));
     ExternalProgram.assumeInstalled(ExternalProgram.CURL);
-    Process curl = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String output = new String(curl.getInputStream().readAllBytes(), UTF_8);
-    assertThat(curl.waitFor()).as(output).isZero();
-    return output;
+    Command curl = Command.run(Map.of(), command.toArray());
+    assertThat(curl.status()).as(curl.output()).isZero();
+    return curl.output();
   }
 
   private static String secure(String path) {

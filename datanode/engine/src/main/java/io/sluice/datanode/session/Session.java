@@ -19,7 +19,6 @@ import io.sluice.datanode.statement.StatementExecutor;
 import io.sluice.datanode.statement.UserView;
 import io.sluice.datanode.statement.schema.LegalPath;
 import io.sluice.datanode.statement.sender.ReceiptLedger;
-import io.sluice.datanode.statement.sender.RetentionPolicies;
 import io.sluice.datanode.write.WriteOutcome;
 import io.sluice.sql.ParsedStatement;
 import io.sluice.sql.SqlParser;

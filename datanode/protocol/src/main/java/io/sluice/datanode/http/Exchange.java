@@ -16,7 +16,6 @@ import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.session.Session;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.slf4j.Logger;
@@ -55,12 +54,16 @@ final class Exchange implements AutoCloseable {
   void begin(HttpRequest request, boolean encrypted) throws HttpException {
     checkDecoded(request.decoderResult());
     try {
-      head = headOf(request, Map.of(), encrypted);
+      QueryStringDecoder uri = decoder(request.uri());
+      head =
+          new RequestHead(
+              request.method(), uri.path(), Map.of(), request.headers(), address, encrypted);
       route = server.router().find(head);
-      // curl and some spreadsheets send the letters of a pasted name without percent escapes.
-      String uri =
-          route.link() ? new String(request.uri().getBytes(ISO_8859_1), UTF_8) : request.uri();
-      head = headOf(request, decoder(uri).parameters(), encrypted);
+      if (route.link()) {
+        // curl and some spreadsheets send the letters of a pasted name without percent escapes.
+        uri = decoder(new String(request.uri().getBytes(ISO_8859_1), UTF_8));
+      }
+      head = head.withParameters(uri.parameters());
     } catch (IllegalArgumentException e) {
       throw HttpException.badRequest(
           "The URI contains an invalid percent escape. Write a percent sign as %25.");
@@ -86,13 +89,6 @@ final class Exchange implements AutoCloseable {
             server.requestMemory().new Share(),
             route.authenticated() ? server.options().bodyBytesMax() : ANONYMOUS_BODY_BYTES_MAX,
             HttpUtil.getContentLength(request, -1L));
-  }
-
-  private RequestHead headOf(
-      HttpRequest request, Map<String, List<String>> parameters, boolean encrypted) {
-    String path = decoder(request.uri()).path();
-    return new RequestHead(
-        request.method(), path, parameters, request.headers(), address, encrypted);
   }
 
   private static QueryStringDecoder decoder(String uri) {

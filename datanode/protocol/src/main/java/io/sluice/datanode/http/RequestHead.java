@@ -22,6 +22,10 @@ public record RequestHead(
     String address,
     boolean encrypted) {
 
+  RequestHead withParameters(Map<String, List<String>> others) {
+    return new RequestHead(method, path, others, headers, address, encrypted);
+  }
+
   /** Returns the first value of a query parameter, or the empty string. */
   public String parameter(String name) {
     return parameters.getOrDefault(name, List.of("")).get(0);

@@ -10,16 +10,12 @@ import java.util.function.Function;
  *
  * @param path matches exactly; if it ends in {@code /*}, it matches every path below
  * @param authenticated whether the client must log in, so that {@link Request#session} is available
- * @param link whether users paste the URL into other programs. These wait for a Basic challenge,
- *     and the URL must not contain a password. The answer to HEAD has no length, so the handler
- *     need not compute the body.
  * @param errors formats every failure of a request for this route
  */
 public record Route(
     HttpMethod method,
     String path,
     boolean authenticated,
-    boolean link,
     Workload workload,
     Handler handler,
     Function<HttpException, Response> errors) {
@@ -33,27 +29,36 @@ public record Route(
 
   /** Returns a route that requires a login, and whose requests count as queries. */
   public static Route authenticated(HttpMethod method, String path, Handler handler) {
-    return new Route(method, path, true, false, Workload.QUERY, handler, Response::error);
+    return new Route(method, path, true, Workload.QUERY, handler, Response::error);
   }
 
   /** Returns a route that needs no login. Its request bodies are limited to a few kilobytes. */
   public static Route anonymous(HttpMethod method, String path, Handler handler) {
-    return new Route(method, path, false, false, Workload.ANONYMOUS, handler, Response::error);
+    return new Route(method, path, false, Workload.ANONYMOUS, handler, Response::error);
   }
 
   /** Returns the route of a {@linkplain #link link}, whose errors are plain text. */
   public static Route ofLink(String path, Handler handler) {
-    return new Route(HttpMethod.GET, path, true, true, Workload.LINK, handler, Response::textError);
+    return new Route(HttpMethod.GET, path, true, Workload.LINK, handler, Response::textError);
   }
 
   /** Returns this route with another format of errors than {@link Response#error}. */
   public Route withErrors(Function<HttpException, Response> format) {
-    return new Route(method, path, authenticated, link, workload, handler, format);
+    return new Route(method, path, authenticated, workload, handler, format);
   }
 
   /** Returns this route with the workers of another kind of request. */
   public Route withWorkload(Workload kind) {
-    return new Route(method, path, authenticated, link, kind, handler, errors);
+    return new Route(method, path, authenticated, kind, handler, errors);
+  }
+
+  /**
+   * Returns whether users paste the URL into other programs. These wait for a Basic challenge, and
+   * the URL must not contain a password. The answer to HEAD has no length, so the handler need not
+   * compute the body.
+   */
+  boolean link() {
+    return workload == Workload.LINK;
   }
 
   boolean matches(String requested) {

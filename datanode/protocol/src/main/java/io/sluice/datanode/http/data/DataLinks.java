@@ -75,8 +75,7 @@ public final class DataLinks {
     var queries = new LinkQueries(request.session(), link, deadline);
     CellFormat format = link.format();
     var body = new CsvBody(request, format.separator());
-    var resolver =
-        new LinkSeries(request.session().schema(), link, request.responseBytesMax(), queries);
+    var resolver = new LinkSeries(link.patterns(), request.responseBytesMax(), queries);
     List<SeriesInfo> series = resolver.resolve();
     switch (link.table()) {
       case SERIES -> new SeriesTable(format, body).write(series);

@@ -37,6 +37,14 @@ final class LinkQueries {
     return new Expression.Path(PathPattern.split(series.key().path()));
   }
 
+  /** Returns the matching series that the user may see in the link's table. */
+  List<SeriesInfo> list(PathPattern pattern) throws StatusException {
+    requireTime();
+    return link.table() == Table.SERIES
+        ? session.schema().findSeries(pattern.toString())
+        : session.schema().findReadableSeries(pattern.toString());
+  }
+
   /** Reads the path, the value and the type of each series' latest point, all as text. */
   void latest(List<SeriesInfo> series, Rows rows) throws StatusException {
     List<Expression> paths = series.stream().map(LinkQueries::pathOf).toList();
@@ -96,7 +104,7 @@ final class LinkQueries {
   }
 
   /** Returns the milliseconds that are left, or fails with code 720. */
-  long requireTime() throws StatusException {
+  private long requireTime() throws StatusException {
     long leftMs = deadline.leftMs();
     if (leftMs == 0) {
       throw new StatusException(StatusCode.QUERY_TIMEOUT, "The deadline has passed.");

@@ -4,7 +4,6 @@ import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.value.Quality;
-import io.sluice.datanode.session.SessionSchema;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import java.util.HashMap;
@@ -13,23 +12,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.apache.tsfile.enums.TSDataType;
 
-/** Resolves the patterns of a link to the series that its user may read. */
-final class LinkSeries {
+/**
+ * Resolves the patterns of a link to the series that its user may read.
+ *
+ * @param bytesMax the memory that the list of series may take
+ */
+record LinkSeries(List<PathPattern> patterns, long bytesMax, LinkQueries queries) {
   /** The heap for a series and its entry in the list, besides its path. */
   private static final int SERIES_BYTES = 200;
-
-  private final SessionSchema schema;
-  private final Link link;
-  private final long bytesMax;
-  private final LinkQueries queries;
-
-  /** Creates a resolver whose list of series may take {@code bytesMax}. */
-  LinkSeries(SessionSchema schema, Link link, long bytesMax, LinkQueries queries) {
-    this.schema = schema;
-    this.link = link;
-    this.bytesMax = bytesMax;
-    this.queries = queries;
-  }
 
   /**
    * Returns the series, ordered by path.
@@ -39,10 +29,12 @@ final class LinkSeries {
   List<SeriesInfo> resolve() throws StatusException {
     Map<String, SeriesInfo> byPath = new TreeMap<>();
     long bytes = 0;
-    for (PathPattern pattern : link.patterns()) {
+    for (PathPattern pattern : patterns) {
+      PathPattern wider = pattern.aroundNames();
       boolean selects = false;
-      for (SeriesInfo one : candidates(pattern)) {
-        if (selects(pattern, one)) {
+      for (SeriesInfo one : queries.list(wider)) {
+        if (Quality.isSelectedBy(pattern, one.spec().measurement())
+            && pattern.matchesNames(PathPattern.split(one.pathFor(wider)))) {
           selects = true;
           String path = one.key().path();
           bytes += byPath.put(path, one) == null ? SERIES_BYTES + path.length() : 0;
@@ -65,27 +57,14 @@ final class LinkSeries {
   void requireSameTypes(List<SeriesInfo> resolved) throws StatusException {
     Map<SeriesKey, TSDataType> types = new HashMap<>();
     resolved.forEach(one -> types.put(one.key(), one.spec().type()));
-    for (PathPattern pattern : link.patterns()) {
-      for (SeriesInfo one : candidates(pattern)) {
+    for (PathPattern pattern : patterns) {
+      for (SeriesInfo one : queries.list(pattern.aroundNames())) {
         if (types.getOrDefault(one.key(), one.spec().type()) != one.spec().type()) {
           throw new StatusException(
               StatusCode.EXECUTE_ERROR, "A series changed its type while the table was computed.");
         }
       }
     }
-  }
-
-  private List<SeriesInfo> candidates(PathPattern pattern) throws StatusException {
-    queries.requireTime();
-    String wider = pattern.aroundNames().toString();
-    return link.table() == Table.SERIES
-        ? schema.findSeries(wider)
-        : schema.findReadableSeries(wider);
-  }
-
-  private static boolean selects(PathPattern pattern, SeriesInfo candidate) {
-    return Quality.isSelectedBy(pattern, candidate.spec().measurement())
-        && pattern.matchesNames(PathPattern.split(candidate.pathFor(pattern.aroundNames())));
   }
 
   private static StatusException noMatch(PathPattern pattern) {

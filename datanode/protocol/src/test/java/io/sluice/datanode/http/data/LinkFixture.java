@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.http.HttpFixture;
+import io.sluice.datanode.routing.FakeRegionAccess;
 import io.sluice.datanode.session.Session;
 import java.net.http.HttpResponse;
 import java.time.Instant;
@@ -43,6 +44,16 @@ abstract class LinkFixture extends HttpFixture {
         session.execute(statement, Session.NO_TIMEOUT);
       }
     }
+  }
+
+  void insertThreeSites() throws StatusException {
+    for (String site : List.of("a", "b", "c")) {
+      run("INSERT INTO root.%s.d(time, s) VALUES (1, 1)".formatted(site));
+    }
+  }
+
+  FakeRegionAccess regionOf(String device) throws StatusException {
+    return (FakeRegionAccess) cluster.regionOf(device);
   }
 
   HttpResponse<String> get(String link) throws Exception {
