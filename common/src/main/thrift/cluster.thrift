@@ -1061,6 +1061,22 @@ union NotificationCall {
   5: string dropSilence
 }
 
+struct SavedViewInfo {
+  1: required string name
+  /** Empty for a shared view whose user was dropped. */
+  2: required string owner
+  3: required bool shared
+  4: required list<string> series
+  5: required map<string, string> settings
+  /** Set only in an answer. */
+  6: optional i64 savedAtMs
+}
+
+struct SavedViewsResp {
+  1: required Status status
+  2: optional list<SavedViewInfo> views
+}
+
 struct BalancerResp {
   1: required Status status
   2: optional list<BalanceRow> rows
@@ -1215,6 +1231,12 @@ service ConfigNodeService {
   ProblemsResp getProblems()
   NotificationsResp getNotifications()
   Status manageNotifications(1: NotificationCall call)
+
+  /** The user's own views and the shared ones. */
+  SavedViewsResp getSavedViews(1: string user)
+  Status saveView(1: SavedViewInfo view)
+  /** With ofAnyone, a shared view need not be the user's own. */
+  Status dropSavedView(1: string user, 2: string name, 3: bool shared, 4: bool ofAnyone)
 }
 
 // ---------------------------------------------------------------- DataNodeService

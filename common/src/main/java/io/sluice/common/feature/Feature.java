@@ -59,7 +59,8 @@ public enum Feature {
   STEP_STATISTICS(6, "statistics of booleans, integrals and counters"),
   RANGED_COMPARISONS(6, "a time range in VERIFY SENDERS and REPAIR SENDERS"),
   COMPACT_FILES(6, "compact data files"),
-  HELD_VALUES(6, "HOLD, and the windows and functions that came with it");
+  HELD_VALUES(6, "HOLD, and the windows and functions that came with it"),
+  SAVED_VIEWS(6, "saved views");
 
   private final int level;
   private final String description;

@@ -152,6 +152,8 @@ final class RecordPayload {
       return ManagementPayload.type(management);
     } else if (record instanceof MetadataRecord.OfProblems problems) {
       return ProblemPayload.type(problems);
+    } else if (record instanceof MetadataRecord.OfSavedViews views) {
+      return SavedViewPayload.type(views);
     } else if (record instanceof MetadataRecord.OfBalance balance) {
       return BalancePayload.type(balance);
     } else if (record instanceof MetadataRecord.BackupsSet) {
@@ -287,6 +289,8 @@ final class RecordPayload {
       ManagementPayload.write(out, management);
     } else if (record instanceof MetadataRecord.OfProblems problems) {
       ProblemPayload.write(out, problems);
+    } else if (record instanceof MetadataRecord.OfSavedViews views) {
+      SavedViewPayload.write(out, views);
     } else if (record instanceof MetadataRecord.OfBalance balance) {
       BalancePayload.write(out, balance);
     } else if (record instanceof MetadataRecord.BackupsSet set) {
@@ -383,6 +387,7 @@ final class RecordPayload {
         record = record == null ? JoinPayload.readOrNull(in, type) : record;
         record = record == null ? ManagementPayload.readOrNull(in, type) : record;
         record = record == null ? ProblemPayload.readOrNull(in, type) : record;
+        record = record == null ? SavedViewPayload.readOrNull(in, type) : record;
         record = record == null ? BalancePayload.readOrNull(in, type) : record;
         record = record == null ? TemplatePayload.readOrNull(in, type) : record;
         record = record == null ? ContinuousQueryPayload.readOrNull(in, type) : record;

@@ -9,7 +9,7 @@ import io.sluice.common.rpc.Status;
 import io.sluice.confignode.raft.MetadataGroup;
 
 /** Calls about scheduled backups. */
-abstract class BackupCalls extends ProblemCalls {
+abstract class BackupCalls extends SavedViewCalls {
   private final BackupJobs jobs;
 
   BackupCalls(LeaderCalls leading, NodeConfiguration own, MetadataGroup metadata) {

@@ -55,6 +55,7 @@ import io.sluice.confignode.core.metadata.ProblemMemo;
 import io.sluice.confignode.core.metadata.Region;
 import io.sluice.confignode.core.metadata.RegionChange;
 import io.sluice.confignode.core.metadata.Revocation;
+import io.sluice.confignode.core.metadata.SavedView;
 import io.sluice.confignode.core.metadata.Sender;
 import io.sluice.confignode.core.metadata.SenderHistory;
 import io.sluice.confignode.core.metadata.SenderScope;
@@ -454,6 +455,18 @@ class RecordBytesTest {
           new MetadataRecord.MemoSet(new ProblemMemo.Flow("k", "d", 7, true, false)),
           new MetadataRecord.MemoGone("k"));
 
+  private static final List<MetadataRecord> SAVED_VIEWS =
+      List.of(
+          new MetadataRecord.SavedViewSet(
+              new SavedView(
+                  "Öfen",
+                  "u",
+                  true,
+                  List.of("root.*.d.s"),
+                  Map.of("range", "7d", "hold", "1h"),
+                  8)),
+          new MetadataRecord.SavedViewGone(new SavedView.Key("u", "old")));
+
   private static final Proposal PROPOSAL = new Proposal(ID, 5, 29, RECORDS);
 
   @Test
@@ -482,6 +495,7 @@ class RecordBytesTest {
                 QUERY_PROGRESS,
                 BALANCE,
                 PROBLEMS,
+                SAVED_VIEWS,
                 RECEIVED,
                 List.of(new MetadataRecord.FeatureLevelSet(3)))
             .flatMap(List::stream)
@@ -946,6 +960,16 @@ class RecordBytesTest {
   void recordsOfBackupsAreTheGoldenBytes() throws IOException {
     assertThat(hex(new Proposal(ID, 5, 33, BACKUPS).toBytes())).isEqualTo(golden("backups-v1.hex"));
     ClusterImage image = ClusterImage.EMPTY.replay(RECORDS).replay(BACKUPS);
+    assertThat(SnapshotBytes.read(SnapshotBytes.of(image), "snapshot")).isEqualTo(image);
+  }
+
+  @Test
+  void recordsOfSavedViewsAreTheGoldenBytes() throws IOException {
+    Proposal proposal = new Proposal(ID, 5, 33, SAVED_VIEWS);
+    assertThat(hex(proposal.toBytes())).isEqualTo(golden("saved-views-v1.hex"));
+    assertThat(Proposal.fromBytes(ByteBuffer.wrap(proposal.toBytes()), "entry"))
+        .isEqualTo(proposal);
+    ClusterImage image = ClusterImage.EMPTY.replay(RECORDS).replay(SAVED_VIEWS);
     assertThat(SnapshotBytes.read(SnapshotBytes.of(image), "snapshot")).isEqualTo(image);
   }
 }

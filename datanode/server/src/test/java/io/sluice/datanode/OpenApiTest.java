@@ -60,6 +60,7 @@ class OpenApiTest {
   private static boolean servesPages(Route route) {
     return route.path().startsWith("/console")
         || route.path().equals("/data/*")
+        || route.path().startsWith("/api/v1/data/")
         || route.path().equals("/");
   }
 

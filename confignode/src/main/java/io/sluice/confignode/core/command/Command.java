@@ -26,6 +26,7 @@ public sealed interface Command
         PipeCommand,
         PipeSinkCommand,
         ProblemCommand,
+        SavedViewCommand,
         RegionCommand,
         RemovalCommand,
         RightsCommand,

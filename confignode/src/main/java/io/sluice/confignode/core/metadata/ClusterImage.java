@@ -44,6 +44,7 @@ public record ClusterImage(
     BalanceImage balance,
     ProblemsImage problems,
     BackupsImage backups,
+    PersistentMap<SavedView.Key, SavedView> savedViews,
     int featureLevel,
     long catalogVersion,
     long revision) {
@@ -67,6 +68,7 @@ public record ClusterImage(
           BalanceImage.EMPTY,
           ProblemsImage.EMPTY,
           BackupsImage.EMPTY,
+          PersistentMap.empty(),
           FeatureLevels.OF_0_1_0,
           0,
           0);
@@ -140,6 +142,7 @@ public record ClusterImage(
     if (!backups.equals(BackupsImage.EMPTY)) {
       records.add(new MetadataRecord.BackupsSet(backups));
     }
+    savedViews.values().forEach(view -> records.add(new MetadataRecord.SavedViewSet(view)));
     deliveredDrops.drops().forEach(drop -> records.add(new MetadataRecord.DropDelivered(drop)));
     records.add(
         new MetadataRecord.CountersSet(
@@ -289,6 +292,12 @@ public record ClusterImage(
     return next.image();
   }
 
+  ClusterImage withSavedViews(PersistentMap<SavedView.Key, SavedView> changed) {
+    Draft next = new Draft();
+    next.savedViews = changed;
+    return next.image();
+  }
+
   ClusterImage withFeatureLevel(int level) {
     Draft next = new Draft();
     next.featureLevel = Math.max(featureLevel, level);
@@ -317,6 +326,7 @@ public record ClusterImage(
     private BalanceImage balance = ClusterImage.this.balance;
     private ProblemsImage problems = ClusterImage.this.problems;
     private BackupsImage backups = ClusterImage.this.backups;
+    private PersistentMap<SavedView.Key, SavedView> savedViews = ClusterImage.this.savedViews;
     private int featureLevel = ClusterImage.this.featureLevel;
     private long catalogVersion = ClusterImage.this.catalogVersion;
     private long revision = ClusterImage.this.revision;
@@ -347,6 +357,7 @@ public record ClusterImage(
           balance,
           problems,
           backups,
+          savedViews,
           featureLevel,
           catalogVersion,
           revision);

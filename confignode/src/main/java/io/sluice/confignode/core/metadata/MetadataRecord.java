@@ -297,6 +297,7 @@ public sealed interface MetadataRecord {
           image.balance(),
           image.problems(),
           image.backups(),
+          image.savedViews(),
           image.featureLevel(),
           catalogVersion,
           revision);
@@ -314,7 +315,9 @@ public sealed interface MetadataRecord {
   record UserGone(String name) implements MetadataRecord {
     @Override
     public ClusterImage replayOn(ClusterImage image) {
-      return image.with(image.users().withoutUser(name));
+      return image
+          .with(image.users().withoutUser(name))
+          .withSavedViews(SavedView.withoutUser(image.savedViews(), name));
     }
   }
 
@@ -573,6 +576,23 @@ public sealed interface MetadataRecord {
     @Override
     public ClusterImage replayOn(ClusterImage image) {
       return image.with(backups);
+    }
+  }
+
+  /** A change of the saved views. */
+  sealed interface OfSavedViews extends MetadataRecord {}
+
+  record SavedViewSet(SavedView view) implements OfSavedViews {
+    @Override
+    public ClusterImage replayOn(ClusterImage image) {
+      return image.withSavedViews(image.savedViews().with(view.key(), view));
+    }
+  }
+
+  record SavedViewGone(SavedView.Key key) implements OfSavedViews {
+    @Override
+    public ClusterImage replayOn(ClusterImage image) {
+      return image.withSavedViews(image.savedViews().without(key));
     }
   }
 }

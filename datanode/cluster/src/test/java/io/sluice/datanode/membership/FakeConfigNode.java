@@ -46,6 +46,8 @@ import io.sluice.common.rpc.RegisterConfigNodeResp;
 import io.sluice.common.rpc.RegisterDataNodeReq;
 import io.sluice.common.rpc.RegisterDataNodeResp;
 import io.sluice.common.rpc.RevokeSenderResp;
+import io.sluice.common.rpc.SavedViewInfo;
+import io.sluice.common.rpc.SavedViewsResp;
 import io.sluice.common.rpc.SenderEventsResp;
 import io.sluice.common.rpc.SenderInfo;
 import io.sluice.common.rpc.SendersReport;
@@ -607,6 +609,21 @@ public class FakeConfigNode implements ConfigNodeService.Iface {
 
   @Override
   public NotificationsResp getNotifications() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public SavedViewsResp getSavedViews(String user) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Status saveView(SavedViewInfo view) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Status dropSavedView(String user, String name, boolean shared, boolean ofAnyone) {
     throw new UnsupportedOperationException();
   }
 

@@ -16,6 +16,7 @@ import io.sluice.datanode.query.user.CatalogFunctions;
 import io.sluice.datanode.query.user.JarFolder;
 import io.sluice.datanode.query.user.WindowRows;
 import io.sluice.datanode.routing.ClusterRegions;
+import io.sluice.datanode.session.SavedViewStore;
 import io.sluice.datanode.session.Sessions;
 import io.sluice.datanode.statement.StatementExecutor;
 import io.sluice.datanode.statement.UserViews;
@@ -38,6 +39,7 @@ public final class Engine {
   private final RunningQueries running;
   private final DefaultStorage storage;
   private final UserViews views;
+  private final SavedViewStore savedViews;
   private final QueryDefinitions queryDefinitions;
   private final PointWriter writer;
   private final ConfigNodeClient configNode;
@@ -61,6 +63,7 @@ public final class Engine {
     CatalogFunctions functions =
         new CatalogFunctions(
             regions::catalog, new JarFolder(options.functionJars()), WindowRows.ofHeap());
+    this.savedViews = new SavedViewStore(ports.configNode(), regions);
     this.views =
         new UserViews(
             regions,
@@ -99,6 +102,7 @@ public final class Engine {
                 credentials,
                 statements,
                 views,
+                savedViews,
                 storage,
                 running,
                 limit,

@@ -8,6 +8,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
+import io.sluice.datanode.query.held.Reporting;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.rights.Account;
 import io.sluice.datanode.rights.Need;
@@ -30,6 +31,7 @@ import io.sluice.storage.read.QueryMemory;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -109,6 +111,12 @@ public final class Session implements AutoCloseable {
   /** Returns the operations on series, databases and templates that need no SQL. */
   public SessionSchema schema() {
     return schema;
+  }
+
+  /** Returns the operations on the views that users have saved in the console. */
+  public SessionViews savedViews() throws StatusException {
+    requireOpen();
+    return new SessionViews(services.savedViews(), account, this::list, audit);
   }
 
   /** Returns the time zone in which the session reads and shows dates. */
@@ -304,6 +312,19 @@ public final class Session implements AutoCloseable {
                 authorize(StatementNeeds.of(select, account.name()))
                     .queries()
                     .select(select, zone, memory));
+  }
+
+  /**
+   * Returns how some series report around a time range, by the paths that exist.
+   *
+   * @param timeoutMs as for {@link #execute}
+   */
+  public Map<String, Reporting> reporting(List<PathPattern> paths, TimeRange times, long timeoutMs)
+      throws StatusException {
+    try (var call = new QueryResources(services, () -> "samples of series", timeoutMs, clock)) {
+      return call.timed(
+          () -> authorize(Need.reading(() -> paths)).queries().reporting(paths, times));
+    }
   }
 
   /** Runs a statement that SHOW QUERIES lists as {@code text} once it reads rows. */

@@ -44,6 +44,7 @@ public final class Sessions {
       Credentials credentials,
       StatementExecutor statements,
       UserViews views,
+      SavedViewStore savedViews,
       DefaultStorage storage,
       RunningQueries running,
       QueryLimit limit,

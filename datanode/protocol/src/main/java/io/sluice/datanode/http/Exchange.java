@@ -181,7 +181,9 @@ final class Exchange implements AutoCloseable {
       case 401 ->
           response.with(
               HttpHeaderNames.WWW_AUTHENTICATE,
-              isLink() ? "Basic realm=\"Sluice\", charset=\"UTF-8\"" : "Token realm=\"Sluice\"");
+              isLink() && error.code() != StatusCode.NOT_LOGGED_IN
+                  ? "Basic realm=\"Sluice\", charset=\"UTF-8\""
+                  : "Token realm=\"Sluice\"");
       case 405 -> response.with(HttpHeaderNames.ALLOW, server.router().allowedMethods(head.path()));
       case 429, 503 -> response.with(HttpHeaderNames.RETRY_AFTER, RETRY_AFTER_SECONDS);
       default -> response;

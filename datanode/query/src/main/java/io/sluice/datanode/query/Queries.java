@@ -7,9 +7,11 @@ import io.sluice.common.time.NanoClock;
 import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.expression.ColumnExpression;
+import io.sluice.datanode.query.held.Reporting;
 import io.sluice.datanode.query.plan.ColumnOrder;
 import io.sluice.datanode.query.plan.ExpressionCompiler;
 import io.sluice.datanode.query.plan.QueryContext;
+import io.sluice.datanode.query.plan.ReportingLookup;
 import io.sluice.datanode.query.plan.ScanPlan;
 import io.sluice.datanode.query.plan.SelectedSeries;
 import io.sluice.datanode.query.plan.UserCalls;
@@ -27,6 +29,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.apache.tsfile.enums.TSDataType;
 
 /** Executes queries over all regions, for statements and client calls. Thread-safe. */
@@ -120,6 +123,15 @@ public final class Queries {
   public SelectedSeries held(SelectedSeries series) throws StatusException {
     regions.features().require(Feature.HELD_VALUES);
     return series.held(unrestricted);
+  }
+
+  /** Returns how some series report around a time range, by the paths that exist. */
+  public Map<String, Reporting> reporting(List<PathPattern> paths, TimeRange times)
+      throws StatusException {
+    return ReportingLookup.of(
+        held(SelectedSeries.of(regions, paths, columnOrder)),
+        paths.stream().map(PathPattern::toString).toList(),
+        times);
   }
 
   /** Returns the rows for a continuous query, as if only the given series existed. */

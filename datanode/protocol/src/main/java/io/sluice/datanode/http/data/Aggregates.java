@@ -3,8 +3,10 @@ package io.sluice.datanode.http.data;
 import static java.util.stream.Collectors.joining;
 
 import io.sluice.datanode.http.HttpException;
+import io.sluice.datanode.http.SeriesQueries;
 import io.sluice.sql.expression.Attribute;
 import io.sluice.sql.expression.Expression;
+import io.sluice.sql.statement.Hold;
 import io.sluice.storage.point.SeriesInfo;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,10 +18,11 @@ import org.apache.tsfile.enums.TSDataType;
  *
  * @param attributes those of {@code time_weighted_avg}
  */
-record Aggregates(List<WindowFunction> functions, List<Attribute> attributes, boolean held) {
+record Aggregates(List<WindowFunction> functions, List<Attribute> attributes) {
   /** Reads {@code functions}, {@code method} and {@code max_gap}. */
-  static Aggregates parse(LinkParameters parameters, LinkTimes times, boolean held)
+  static Aggregates parse(LinkParameters parameters, LinkTimes times, Holding holding)
       throws HttpException {
+    boolean held = holding.hold() != null;
     List<WindowFunction> functions = new ArrayList<>();
     for (String word : parameters.get("functions", "avg").split(",", -1)) {
       WindowFunction function = function(word.strip(), parameters);
@@ -32,8 +35,9 @@ record Aggregates(List<WindowFunction> functions, List<Attribute> attributes, bo
       throw HttpException.badRequest(
           "Held values have no sum. Use avg or counter_increase, or remove hold.");
     }
-    if (!held && functions.contains(WindowFunction.COVERAGE)) {
-      throw HttpException.badRequest("The function coverage needs held values. Add hold=true.");
+    if ((!held || holding.automatic()) && functions.contains(WindowFunction.COVERAGE)) {
+      throw HttpException.badRequest(
+          "The function coverage needs held values in all series. Use hold=true, or hold=10m or the like.");
     }
     List<Attribute> attributes = attributes(parameters, times);
     if (!attributes.isEmpty() && held) {
@@ -46,7 +50,7 @@ record Aggregates(List<WindowFunction> functions, List<Attribute> attributes, bo
           "The parameters method and max_gap apply only to time_weighted_avg. Add it to functions,"
               + " or remove them.");
     }
-    return new Aggregates(List.copyOf(functions), attributes, held);
+    return new Aggregates(List.copyOf(functions), attributes);
   }
 
   private static WindowFunction function(String word, LinkParameters parameters)
@@ -78,16 +82,21 @@ record Aggregates(List<WindowFunction> functions, List<Attribute> attributes, bo
   }
 
   /** Returns whether a query may need every point instead of statistics. */
-  boolean mergesPoints() {
-    return !held && functions.contains(WindowFunction.TIME_WEIGHTED_AVG);
+  boolean mergesPoints(Hold hold) {
+    return hold == null && functions.contains(WindowFunction.TIME_WEIGHTED_AVG);
+  }
+
+  /** Returns whether a result can be a text. */
+  boolean readsValues() {
+    return functions.stream().anyMatch(WindowFunction::picksValue);
   }
 
   /** Returns the call of a function that {@linkplain WindowFunction#appliesTo applies}. */
-  Expression call(WindowFunction function, SeriesInfo series) {
-    Expression value = LinkQueries.pathOf(series);
-    if (series.spec().type() == TSDataType.BOOLEAN && function.needsNumber(held)) {
-      value = new Expression.Call("cast", List.of(value), List.of(new Attribute("type", "INT32")));
-    }
+  Expression call(WindowFunction function, SeriesInfo series, boolean held) {
+    Expression value =
+        series.spec().type() == TSDataType.BOOLEAN && function.needsNumber(held)
+            ? SeriesQueries.numberOf(series)
+            : SeriesQueries.pathOf(series);
     return new Expression.Call(
         function.word(),
         List.of(value),

@@ -95,12 +95,18 @@ final class CellFormat {
     if (number != null) {
       return number + separator();
     }
-    String text = type == TSDataType.TIMESTAMP ? isoTime(value) : value;
-    return separator() + CsvQuoting.quoted(guard(text));
+    return separator() + text(type, value);
+  }
+
+  private String text(TSDataType type, String value) {
+    return CsvQuoting.quoted(guard(type == TSDataType.TIMESTAMP ? isoTime(value) : value));
   }
 
   /** Returns the cell of an aggregate, in which NaN and the infinities are spelled out. */
   String aggregate(TSDataType type, String value) {
+    if (!isNumber(type)) {
+      return text(type, value);
+    }
     String number = number(type, value);
     return number == null ? guard(value) : number;
   }

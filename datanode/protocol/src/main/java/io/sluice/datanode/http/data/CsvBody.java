@@ -3,12 +3,16 @@ package io.sluice.datanode.http.data;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.datanode.http.ColumnText;
 import io.sluice.datanode.http.HttpException;
 import io.sluice.datanode.http.Request;
+import io.sluice.datanode.result.ResultColumn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apache.tsfile.block.column.Column;
+import org.apache.tsfile.read.common.block.TsBlock;
 
 /**
  * The rows of one response, within its memory. A query returns one time after the other, but a
@@ -25,6 +29,9 @@ final class CsvBody {
 
   /** Tells spreadsheets that the file is UTF-8. */
   private static final char BYTE_ORDER_MARK = '\ufeff';
+
+  /** A text is copied about this often on its way into the response. */
+  private static final int TEXT_COPIES = 4;
 
   private final Request request;
   private final String separator;
@@ -88,6 +95,18 @@ final class CsvBody {
       reserve(usedBytes);
       sections.computeIfAbsent(section, first -> new ArrayList<>(1)).add(part);
     }
+  }
+
+  /** Returns a value of a result or null, after reserving the memory to add it. */
+  String text(ResultColumn described, TsBlock block, int row) throws StatusException {
+    Column column = block.getColumn(described.block());
+    if (column.isNull(row)) {
+      return null;
+    }
+    if (described.type().isBinary()) {
+      expect((long) TEXT_COPIES * column.getBinary(row).getLength());
+    }
+    return ColumnText.of(described.type(), column, row);
   }
 
   /** Fails now if further rows of at least this size would fail later. */

@@ -14,11 +14,14 @@ import io.sluice.datanode.http.HttpException;
 import io.sluice.datanode.http.Request;
 import io.sluice.datanode.http.Response;
 import io.sluice.datanode.http.Route;
+import io.sluice.datanode.http.SeriesQueries;
+import io.sluice.sql.statement.Hold;
 import io.sluice.storage.point.SeriesInfo;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Serves the tables below {@code /data/}. Thread-safe. */
@@ -39,7 +42,10 @@ public final class DataLinks {
   public List<Route> routes() {
     List<Route> routes = new ArrayList<>();
     for (Table table : Table.values()) {
-      routes.add(Route.ofLink("/data/" + table.fileName(), request -> answer(table, request)));
+      // The cookie of the console's login is sent only below /api/v1.
+      for (String directory : List.of("/data/", "/api/v1/data/")) {
+        routes.add(Route.ofLink(directory + table.fileName(), request -> answer(table, request)));
+      }
     }
     routes.add(
         Route.ofLink(
@@ -72,18 +78,20 @@ public final class DataLinks {
 
   private byte[][] compute(Link link, Request request) throws HttpException, StatusException {
     Backoff deadline = Backoff.deadline(clock, TimeUnit.SECONDS.toMillis(TIMEOUT_SECONDS));
-    var queries = new LinkQueries(request.session(), link, deadline);
+    String description = link.table().fileName() + " of " + link.patterns().get(0);
+    var queries = new SeriesQueries(request.session(), description, deadline);
     CellFormat format = link.format();
     var body = new CsvBody(request, format.separator());
-    var resolver = new LinkSeries(link.patterns(), request.responseBytesMax(), queries);
+    var resolver = new LinkSeries(link, request.responseBytesMax(), queries);
     List<SeriesInfo> series = resolver.resolve();
+    Function<SeriesInfo, Hold> holds = link.holding().resolve(series, link.times(), queries);
     switch (link.table()) {
       case SERIES -> new SeriesTable(format, body).write(series);
-      case LATEST -> new PointTable(queries, format, body).writeLatest(series);
+      case LATEST -> new PointTable(queries, link.times(), format, body).writeLatest(series);
       case READINGS ->
-          new PointTable(queries, format, body).writeReadings(series, link.hold() != null);
+          new PointTable(queries, link.times(), format, body).writeReadings(series, holds);
       case WINDOWS -> {
-        new WindowTable(queries, link.windowing(), format, body).write(series);
+        new WindowTable(queries, link.windowing(), format, body).write(series, holds);
         resolver.requireSameTypes(series);
       }
     }

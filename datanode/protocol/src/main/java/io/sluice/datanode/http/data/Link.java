@@ -8,7 +8,6 @@ import io.sluice.datanode.http.HttpException;
 import io.sluice.datanode.http.RequestHead;
 import io.sluice.datanode.statement.schema.LegalPath;
 import io.sluice.sql.statement.GroupBy;
-import io.sluice.sql.statement.Hold;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,14 +17,13 @@ import java.util.regex.Pattern;
 /**
  * The checked parameters of a link.
  *
- * @param hold null if values are not held
  * @param windowing null unless the table has windows
  */
 record Link(
     Table table,
     List<PathPattern> patterns,
     TimeRange times,
-    Hold hold,
+    Holding holding,
     Windowing windowing,
     CellFormat format) {
   /** Each pattern is a request to every region that it can match. */
@@ -50,12 +48,12 @@ record Link(
     var parameters = new LinkParameters(table, head.parameters());
     List<PathPattern> patterns = patterns(parameters);
     var times = new LinkTimes(parameters, precision, now);
-    Hold hold = times.hold();
+    Holding holding = times.holding();
     Windowing windowing =
         table == Table.WINDOWS
             ? new Windowing(
                 times.windows(),
-                Aggregates.parse(parameters, times, hold != null),
+                Aggregates.parse(parameters, times, holding),
                 parameters.chosen("layout", "long", "wide"))
             : null;
     TimeRange range =
@@ -71,7 +69,7 @@ record Link(
             parameters.has("spreadsheet")
                 ? parameters.chosen("spreadsheet", "false", "true")
                 : SPREADSHEET_AGENTS.matcher(head.headers().get("User-Agent", "")).find());
-    return new Link(table, patterns, range, hold, windowing, format);
+    return new Link(table, patterns, range, holding, windowing, format);
   }
 
   private static List<PathPattern> patterns(LinkParameters parameters) throws HttpException {

@@ -4,6 +4,8 @@ import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.value.Quality;
+import io.sluice.datanode.http.SeriesQueries;
+import io.sluice.datanode.session.SessionSchema;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import java.util.HashMap;
@@ -17,7 +19,7 @@ import org.apache.tsfile.enums.TSDataType;
  *
  * @param bytesMax the memory that the list of series may take
  */
-record LinkSeries(List<PathPattern> patterns, long bytesMax, LinkQueries queries) {
+record LinkSeries(Link link, long bytesMax, SeriesQueries queries) {
   /** The heap for a series and its entry in the list, besides its path. */
   private static final int SERIES_BYTES = 200;
 
@@ -29,10 +31,10 @@ record LinkSeries(List<PathPattern> patterns, long bytesMax, LinkQueries queries
   List<SeriesInfo> resolve() throws StatusException {
     Map<String, SeriesInfo> byPath = new TreeMap<>();
     long bytes = 0;
-    for (PathPattern pattern : patterns) {
+    for (PathPattern pattern : link.patterns()) {
       PathPattern wider = pattern.aroundNames();
       boolean selects = false;
-      for (SeriesInfo one : queries.list(wider)) {
+      for (SeriesInfo one : list(wider)) {
         if (Quality.isSelectedBy(pattern, one.spec().measurement())
             && pattern.matchesNames(PathPattern.split(one.pathFor(wider)))) {
           selects = true;
@@ -57,14 +59,23 @@ record LinkSeries(List<PathPattern> patterns, long bytesMax, LinkQueries queries
   void requireSameTypes(List<SeriesInfo> resolved) throws StatusException {
     Map<SeriesKey, TSDataType> types = new HashMap<>();
     resolved.forEach(one -> types.put(one.key(), one.spec().type()));
-    for (PathPattern pattern : patterns) {
-      for (SeriesInfo one : queries.list(pattern.aroundNames())) {
+    for (PathPattern pattern : link.patterns()) {
+      for (SeriesInfo one : list(pattern.aroundNames())) {
         if (types.getOrDefault(one.key(), one.spec().type()) != one.spec().type()) {
           throw new StatusException(
               StatusCode.EXECUTE_ERROR, "A series changed its type while the table was computed.");
         }
       }
     }
+  }
+
+  /** Returns the matching series that the user may see in the link's table. */
+  private List<SeriesInfo> list(PathPattern pattern) throws StatusException {
+    queries.requireTime();
+    SessionSchema schema = queries.session().schema();
+    return link.table() == Table.SERIES
+        ? schema.findSeries(pattern.toString())
+        : schema.findReadableSeries(pattern.toString());
   }
 
   private static StatusException noMatch(PathPattern pattern) {

@@ -171,17 +171,16 @@ final class LinkTimes {
     }
   }
 
-  /** Returns how values are held, or null if they are not. */
-  Hold hold() throws HttpException {
-    return switch (parameters.get("hold", "false")) {
-      case "false" -> null;
-      case "true" -> new Hold(Hold.UNLIMITED, context.now());
-      default ->
-          new Hold(
-              ticks(
-                  "hold", "Use true, false, or the longest time that a value lasts, such as 10m."),
-              context.now());
-    };
+  Holding holding() throws HttpException {
+    String text = parameters.get("hold", "false");
+    String advice = "Use true, false, auto, or the longest time that a value lasts, such as 10m.";
+    Hold hold =
+        switch (text) {
+          case "false" -> null;
+          case "true", "auto" -> new Hold(Hold.UNLIMITED, context.now());
+          default -> new Hold(ticks("hold", advice), context.now());
+        };
+    return new Holding(hold, text.equals("auto"));
   }
 
   /** Returns a positive duration of fixed length. */

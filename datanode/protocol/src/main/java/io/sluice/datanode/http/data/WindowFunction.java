@@ -21,7 +21,12 @@ enum WindowFunction {
   }
 
   boolean appliesTo(TSDataType type) {
-    return this == COUNT || this == COVERAGE || CellFormat.isNumber(type);
+    return this == COUNT || this == COVERAGE || picksValue() || CellFormat.isNumber(type);
+  }
+
+  /** Returns whether the result is one of the values, whatever their type. */
+  boolean picksValue() {
+    return this == FIRST_VALUE || this == LAST_VALUE;
   }
 
   /** Returns whether SQL needs a boolean as a number. Without a cast, it can read more rollups. */

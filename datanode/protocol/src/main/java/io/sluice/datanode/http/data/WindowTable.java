@@ -1,17 +1,18 @@
 package io.sluice.datanode.http.data;
 
 import io.sluice.common.status.StatusException;
-import io.sluice.datanode.http.ColumnText;
 import io.sluice.datanode.http.HttpException;
+import io.sluice.datanode.http.SeriesQueries;
 import io.sluice.datanode.result.ResultColumn;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.statement.CalendarWindows;
 import io.sluice.sql.statement.GroupBy;
+import io.sluice.sql.statement.Hold;
 import io.sluice.storage.point.SeriesInfo;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.tsfile.block.column.Column;
+import java.util.function.Function;
 import org.apache.tsfile.read.common.block.TsBlock;
 
 /** Writes a row for each series and window, or in the wide layout for each window. */
@@ -21,7 +22,7 @@ final class WindowTable {
   /** The length of the shortest time with its offset and the end of the line. */
   private static final int ROW_BYTES_MIN = 27;
 
-  private final LinkQueries queries;
+  private final SeriesQueries queries;
   private final Link.Windowing windowing;
   private final List<WindowFunction> functions;
   private final CellFormat format;
@@ -33,7 +34,7 @@ final class WindowTable {
   /** Some windows of all series of one query. */
   private record Results(List<ResultColumn> columns, TsBlock block) {}
 
-  WindowTable(LinkQueries queries, Link.Windowing windowing, CellFormat format, CsvBody body) {
+  WindowTable(SeriesQueries queries, Link.Windowing windowing, CellFormat format, CsvBody body) {
     this.queries = queries;
     this.windowing = windowing;
     this.functions = windowing.aggregates().functions();
@@ -41,22 +42,24 @@ final class WindowTable {
     this.body = body;
   }
 
-  void write(List<SeriesInfo> series) throws HttpException, StatusException {
+  void write(List<SeriesInfo> series, Function<SeriesInfo, Hold> holds)
+      throws HttpException, StatusException {
     for (WindowFunction function : functions) {
       if (series.stream().noneMatch(one -> function.appliesTo(one.spec().type()))) {
         throw HttpException.badRequest(
-            "%s needs numbers or booleans, but no selected series has them. Use functions=count, or get the values from readings.csv."
+            "%s needs numbers or booleans, but no selected series has them. Use functions=last_value or count, or get the values from readings.csv."
                 .formatted(function.word()));
       }
     }
     if (windowing.wide()) {
-      writeWide(series);
+      writeWide(series, holds);
     } else {
-      writeLong(series);
+      writeLong(series, holds);
     }
   }
 
-  private void writeLong(List<SeriesInfo> series) throws StatusException {
+  private void writeLong(List<SeriesInfo> series, Function<SeriesInfo, Hold> holds)
+      throws StatusException {
     body.beginRow(CellFormat.TIME)
         .add(CellFormat.NAMES)
         .add(functions.stream().map(WindowFunction::word).toList())
@@ -65,11 +68,18 @@ final class WindowTable {
         series.stream()
             .mapToLong(one -> (long) ROW_BYTES_MIN + format.names(one).length() + functions.size())
             .sum());
-    int size = windowing.aggregates().mergesPoints() ? Batch.MERGED_SERIES_MAX : Batch.SERIES_MAX;
-    for (Batch batch : Batch.split(series, size)) {
-      queries.windows(
-          calls(batch.series()), (columns, block) -> writeRows(batch, new Results(columns, block)));
+    for (Batch batch : split(series, holds, Batch.SERIES_MAX)) {
+      read(batch, (columns, block) -> writeRows(batch, new Results(columns, block)));
     }
+  }
+
+  private List<Batch> split(List<SeriesInfo> series, Function<SeriesInfo, Hold> holds, int size) {
+    Aggregates aggregates = windowing.aggregates();
+    return Batch.split(
+        series,
+        holds,
+        hold -> aggregates.mergesPoints(hold) ? Batch.MERGED_SERIES_MAX : size,
+        aggregates.readsValues());
   }
 
   private void writeRows(Batch batch, Results results) throws StatusException {
@@ -84,7 +94,8 @@ final class WindowTable {
     }
   }
 
-  private void writeWide(List<SeriesInfo> series) throws HttpException, StatusException {
+  private void writeWide(List<SeriesInfo> series, Function<SeriesInfo, Hold> holds)
+      throws HttpException, StatusException {
     if (series.size() > WIDE_SERIES_MAX) {
       throw HttpException.badRequest(
           "The link selects %d series, but the wide layout has room for %d. Select fewer series, or remove layout."
@@ -99,11 +110,10 @@ final class WindowTable {
     }
     body.endRow();
     expectPerWindow(ROW_BYTES_MIN + (long) series.size() * functions.size());
-    int size = windowing.aggregates().mergesPoints() ? Batch.MERGED_SERIES_MAX : WIDE_SERIES_MAX;
-    for (Batch batch : Batch.split(series, size)) {
+    for (Batch batch : split(series, holds, WIDE_SERIES_MAX)) {
       wideRows = 0;
-      queries.windows(
-          calls(batch.series()),
+      read(
+          batch,
           (columns, block) -> writeColumns(batch, series.size(), new Results(columns, block)));
     }
   }
@@ -141,19 +151,19 @@ final class WindowTable {
   }
 
   /**
-   * Returns a call for each series and function. A count takes the place of a function that does
+   * Reads a column for each series and function. A count takes the place of a function that does
    * not apply, so that the columns are regular and every series has its windows.
    */
-  private List<Expression> calls(List<SeriesInfo> series) {
+  private void read(Batch batch, SeriesQueries.Rows rows) throws StatusException {
     List<Expression> calls = new ArrayList<>();
-    for (SeriesInfo one : series) {
+    for (SeriesInfo one : batch.series()) {
       for (WindowFunction function : functions) {
         WindowFunction called =
             function.appliesTo(one.spec().type()) ? function : WindowFunction.COUNT;
-        calls.add(windowing.aggregates().call(called, one));
+        calls.add(windowing.aggregates().call(called, one, batch.hold() != null));
       }
     }
-    return calls;
+    queries.windows(calls, batch.hold(), windowing.windows(), rows);
   }
 
   private void addValues(List<SeriesInfo> series, int index, Results results, int row)
@@ -161,11 +171,10 @@ final class WindowTable {
     for (int i = 0; i < functions.size(); i++) {
       WindowFunction function = functions.get(i);
       ResultColumn described = results.columns().get(index * functions.size() + i);
-      Column column = results.block().getColumn(described.block());
-      if (column.isNull(row) || !function.appliesTo(series.get(index).spec().type())) {
+      String value = body.text(described, results.block(), row);
+      if (value == null || !function.appliesTo(series.get(index).spec().type())) {
         body.add("");
       } else {
-        String value = ColumnText.of(described.type(), column, row);
         body.add(
             function == WindowFunction.COUNT ? value : format.aggregate(described.type(), value));
       }

@@ -6,9 +6,9 @@
  * returns), {@code CsvBody} (the rows within the memory for a response).
  *
  * <p>{@link io.sluice.datanode.http.data.DataLinks} parses the link. {@code LinkSeries} resolves
- * its patterns, and {@code LinkQueries} runs its queries within one deadline. {@code SeriesTable},
- * {@code PointTable} or {@code WindowTable} turns the results into rows, whose cells {@code
- * CellFormat} writes.
+ * its patterns, and {@code SeriesQueries} runs its queries within one deadline. {@code
+ * SeriesTable}, {@code PointTable} or {@code WindowTable} turns the results into rows, whose cells
+ * {@code CellFormat} writes.
  *
  * <p>Invariants: nothing is sent before the last row is complete, so every failure has a status.
  * Queries are built as records and never as text, so a name cannot change one. The header of a

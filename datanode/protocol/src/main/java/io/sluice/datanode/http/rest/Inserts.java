@@ -5,6 +5,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.http.HttpException;
 import io.sluice.datanode.http.Json;
+import io.sluice.datanode.http.JsonFields;
 import io.sluice.datanode.http.Request;
 import io.sluice.datanode.session.SessionWriter;
 import io.sluice.datanode.session.Tablet;

@@ -5,6 +5,7 @@ import io.sluice.common.net.LogText;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.value.Conversions;
+import io.sluice.datanode.http.JsonFields;
 import io.sluice.datanode.write.BlobText;
 import java.time.DateTimeException;
 import java.time.LocalDate;

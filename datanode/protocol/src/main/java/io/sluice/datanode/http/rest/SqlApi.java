@@ -10,6 +10,7 @@ import io.sluice.common.time.WallClock;
 import io.sluice.datanode.http.ColumnText;
 import io.sluice.datanode.http.HttpException;
 import io.sluice.datanode.http.Json;
+import io.sluice.datanode.http.JsonFields;
 import io.sluice.datanode.http.Request;
 import io.sluice.datanode.http.Response;
 import io.sluice.datanode.http.Route;

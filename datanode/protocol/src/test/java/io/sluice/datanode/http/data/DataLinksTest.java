@@ -55,7 +55,7 @@ class DataLinksTest extends LinkFixture {
           readings.csv?series=root.**&from=-99999999999999999999d | shorter duration
           readings.csv?series=root.**&from=2027-01-01 | before its end at 2026-03-02T10:20:30
           readings.csv?series=root.**&from=2026-03-01&to=2026-03-01 | to must be the next day
-          readings.csv?series=root.**&from=-1d&hold=1 | Use true, false, or
+          readings.csv?series=root.**&from=-1d&hold=1 | Use true, false, auto, or
           windows.csv?series=root.**&from=-1d         | as in every=1h
           """)
   void aWrongLinkSaysWhatToChange(String link, String message) throws Exception {
@@ -75,7 +75,7 @@ class DataLinksTest extends LinkFixture {
           every=1us                              | or hour, day, week or month
           every=1h&functions=max                 | avg, min_value, max_value
           every=1h&functions=avg,avg             | only once
-          every=1h&functions=coverage            | Add hold=true
+          every=1h&functions=coverage            | Use hold=true
           every=1h&functions=sum&hold=true       | Held values have no sum
           every=1h&method=step                   | only to time_weighted_avg
           every=1h&max_gap=1h&hold=true          | write hold=10m

@@ -114,7 +114,9 @@ class LinkLimitsTest extends LinkFixture {
             .map(spec -> new SeriesInfo("root.a.d", false, spec))
             .toList();
 
-    assertThat(Batch.splitForValues(series, 20)).map(Batch::first).containsExactly(0, 2, 3, 4);
+    assertThat(Batch.split(series, one -> null, hold -> 20, true))
+        .map(Batch::first)
+        .containsExactly(0, 2, 3, 4);
   }
 
   @Test

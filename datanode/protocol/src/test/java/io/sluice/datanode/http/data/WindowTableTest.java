@@ -49,12 +49,12 @@ class WindowTableTest extends LinkFixture {
             "2026-03-02 09:00:00.000,0,root.a.d.s,a,d,s,,,,,0,,,,",
             "2026-03-02 08:00:00.000,0,root.b.d.s,b,d,s,0.3333333333333333,0.0,1.0,1.0,3,0.0,0.0,0.25,1.0",
             "2026-03-02 09:00:00.000,0,root.b.d.s,b,d,s,,,,,0,,,0.0,",
-            "2026-03-02 08:00:00.000,0,root.c.d.s,c,d,s,,,,,3,,,,",
+            "2026-03-02 08:00:00.000,0,root.c.d.s,c,d,s,,,,,3,\"x\",\"z\",,",
             "2026-03-02 09:00:00.000,0,root.c.d.s,c,d,s,,,,,0,,,,",
             "2026-03-02 08:00:00.000,0,root.f.d.s,f,d,s,0.5,0.5,0.5,1.5,3,0.5,0.5,0.5,0.0",
             "2026-03-02 09:00:00.000,0,root.f.d.s,f,d,s,,,,,0,,,,");
-    assertThat(refusal(400, "windows.csv?series=root.c.d.s&functions=count,last_value" + MORNING))
-        .startsWith("last_value needs numbers");
+    assertThat(refusal(400, "windows.csv?series=root.c.d.s&functions=count,max_value" + MORNING))
+        .startsWith("max_value needs numbers");
   }
 
   @Test
@@ -74,8 +74,8 @@ class WindowTableTest extends LinkFixture {
             "6.0|6.0|6.0|0|6.0|6.0|6.0|0.0|0.25",
             "0.25|0.0|1.0|3|0.0|0.0|0.25|1.0|1.0",
             "0.0|0.0|0.0|0|0.0|0.0|0.0|0.0|1.0",
-            "|||3|||||1.0",
-            "|||0|||||1.0");
+            "|||3|\"x\"|\"z\"|||1.0",
+            "|||0|\"z\"|\"z\"|||1.0");
     assertThat(
             columns(
                 "windows.csv?series=root.f.d.s&hold=15m&functions=avg,coverage" + MORNING,
@@ -225,5 +225,27 @@ class WindowTableTest extends LinkFixture {
                 "time",
                 "avg"))
         .containsExactly("2026-10-24 22:00:00.000|1.5", "2026-10-25 06:00:00.000|");
+  }
+
+  @Test
+  void automaticHoldingKeepsASetpointAndLeavesTheGapOfASensorEmpty() throws Exception {
+    insert("a", "INT32", "1", "5", "6");
+    for (int minute = 0; minute < 60; minute++) {
+      String time = "2026-03-02T08:%02d:30".formatted(minute);
+      run(
+          "INSERT INTO root.b.d(time, s) VALUES (%s, %d)".formatted(time, minute),
+          "INSERT INTO root.c.d(time, s, s@quality) VALUES (%s, %s)"
+              .formatted(time, minute == 59 ? "999, 0" : "7, 192"));
+    }
+
+    assertThat(rows("windows.csv?series=root.*.d.s&hold=auto&layout=wide" + MORNING))
+        .containsExactly(
+            "2026-03-02 08:00:00.000,0,4.5,29.5,7.0", "2026-03-02 09:00:00.000,0,6.0,,");
+    assertThat(
+            columns(
+                "readings.csv?series=root.*.d.s&hold=auto&from=2026-03-02T09:00", "site", "value"))
+        .containsExactly("a|6.0", "c|");
+    assertThat(refusal(400, "windows.csv?series=root.**&hold=auto&functions=coverage" + MORNING))
+        .contains("hold=true");
   }
 }

@@ -1,4 +1,4 @@
-package io.sluice.datanode.http.rest;
+package io.sluice.datanode.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.common.status.StatusCode;
@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Checks the values of a request's JSON. An error has status 303 and names the field. */
-final class JsonFields {
+public final class JsonFields {
   private JsonFields() {}
 
-  static String text(JsonNode value, String name) throws StatusException {
+  public static String text(JsonNode value, String name) throws StatusException {
     if (!value.isTextual()) {
       throw invalid(name, "a string");
     }
@@ -18,25 +18,25 @@ final class JsonFields {
   }
 
   /** Returns the empty string for a missing value or null. */
-  static String optionalText(JsonNode value, String name) throws StatusException {
+  public static String optionalText(JsonNode value, String name) throws StatusException {
     return absent(value) ? "" : text(value, name);
   }
 
-  static JsonNode array(JsonNode value, String name) throws StatusException {
+  public static JsonNode array(JsonNode value, String name) throws StatusException {
     if (!value.isArray()) {
       throw invalid(name, "an array");
     }
     return value;
   }
 
-  static JsonNode array(JsonNode value, String name, int size) throws StatusException {
+  public static JsonNode array(JsonNode value, String name, int size) throws StatusException {
     if (!value.isArray() || value.size() != size) {
       throw invalid(name, "an array of " + size + " elements");
     }
     return value;
   }
 
-  static List<String> texts(JsonNode value, String name) throws StatusException {
+  public static List<String> texts(JsonNode value, String name) throws StatusException {
     List<String> texts = new ArrayList<>(value.size());
     for (JsonNode element : array(value, name)) {
       if (!element.isTextual()) {
@@ -47,11 +47,19 @@ final class JsonFields {
     return texts;
   }
 
-  static boolean absent(JsonNode value) {
+  /** Returns an integer that a JavaScript client can represent exactly. */
+  public static long integer(JsonNode value, String name) throws StatusException {
+    if (!value.isIntegralNumber() || Math.abs(value.doubleValue()) >= 0x1p53) {
+      throw invalid(name, "an integer of at most 53 bits");
+    }
+    return value.longValue();
+  }
+
+  public static boolean absent(JsonNode value) {
     return value.isNull() || value.isMissingNode();
   }
 
-  static StatusException invalid(String name, String expected) {
+  public static StatusException invalid(String name, String expected) {
     return new StatusException(
         StatusCode.ILLEGAL_PARAMETER, "The field " + name + " must be " + expected + ".");
   }

@@ -1,0 +1,117 @@
+package io.sluice.datanode.http.explore;
+
+import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeRange;
+import io.sluice.datanode.http.HttpException;
+import io.sluice.datanode.http.Request;
+import io.sluice.datanode.query.held.Reporting;
+import io.sluice.sql.statement.Hold;
+import io.sluice.storage.point.SeriesInfo;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.tsfile.enums.TSDataType;
+
+/** The line of one series while it is being read. Not thread-safe. */
+final class Trend {
+  /** The heap for a span and its JSON, besides its values. */
+  private static final int SPAN_BYTES = 100;
+
+  final Reporting reporting;
+  final Hold hold;
+  private final Request request;
+  private final List<Span> spans = new ArrayList<>();
+
+  /** Consecutive states are combined while they last for less than this many ticks. */
+  private final long stateTicksMin;
+
+  private long points;
+  private String refusal;
+
+  Trend(Reporting reporting, Hold hold, long stateTicksMin, Request request) {
+    this.reporting = reporting;
+    this.hold = hold;
+    this.stateTicksMin = stateTicksMin;
+    this.request = request;
+  }
+
+  SeriesInfo series() {
+    return reporting.series();
+  }
+
+  TSDataType type() {
+    return series().spec().type();
+  }
+
+  /** Returns whether the values are neither numbers nor booleans, and so have no statistics. */
+  boolean hasStates() {
+    return switch (type()) {
+      case BOOLEAN, INT32, INT64, FLOAT, DOUBLE -> false;
+      default -> true;
+    };
+  }
+
+  /** Returns the last time that a query with HOLD can know. */
+  long knownUntil() {
+    return Math.min(hold.now(), reporting.horizon().orElse(Long.MAX_VALUE));
+  }
+
+  /** Returns the time from the first span to the last, which is empty if there is none. */
+  TimeRange extent() {
+    return spans.isEmpty()
+        ? TimeRange.NONE
+        : new TimeRange(spans.get(0).first(), spans.get(spans.size() - 1).last());
+  }
+
+  long points() {
+    return points;
+  }
+
+  void count(long more) {
+    points += more;
+  }
+
+  /** Appends a span that begins after the others. */
+  void add(Span span) throws StatusException {
+    int last = spans.size() - 1;
+    if (last >= 0 && absorbs(spans.get(last), span)) {
+      spans.set(last, spans.get(last).with(span));
+      return;
+    }
+    try {
+      request.reserveForResponse(
+          SPAN_BYTES + 3L * Math.max(span.min().length(), span.max().length()));
+    } catch (HttpException e) {
+      throw new StatusException(e.code(), e.getMessage(), e);
+    }
+    spans.add(span);
+  }
+
+  private boolean absorbs(Span previous, Span next) {
+    return previous.isContinuedBy(next)
+        || (hasStates() && next.last() - previous.first() < stateTicksMin);
+  }
+
+  /** Removes the spans, so that more exact ones can be added. */
+  void clear() {
+    spans.clear();
+  }
+
+  /** Replaces the line with the reason why it cannot be complete. */
+  void refuse(String reason) {
+    clear();
+    refusal = reason;
+  }
+
+  Map<String, Object> toJson() {
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("type", type().name());
+    json.put("interval", Long.toString(reporting.interval()));
+    json.put("collected", reporting.horizon().isPresent());
+    json.put("points", hasStates() ? null : points);
+    json.put("refusal", refusal);
+    json.put("spans", spans.stream().map(Span::toJson).toList());
+    return json;
+  }
+}
