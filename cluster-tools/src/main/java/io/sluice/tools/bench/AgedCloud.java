@@ -21,7 +21,7 @@ final class AgedCloud {
 
   static final String CHARTED_DEVICE = "plant.d0";
   static final String CHARTED_MEASUREMENT = "s0";
-  private static final String CHARTED = CHARTED_DEVICE + "." + CHARTED_MEASUREMENT;
+  static final String CHARTED = CHARTED_DEVICE + "." + CHARTED_MEASUREMENT;
 
   /** Queries of this device load classes without reading the files of a site. */
   static final String WARM_UP_DEVICE = "root.warmup.d";

@@ -31,7 +31,7 @@ final class AgedQueries {
   /** The minimum, the maximum and the average of each window, computed from the raw points. */
   private final DoubleSummaryStatistics chart = new DoubleSummaryStatistics();
 
-  private double sumOfPoints;
+  private final DoubleSummaryStatistics rawPoints = new DoubleSummaryStatistics();
   private float lastCharted;
 
   private record Samples(List<Double> own, List<Double> peer) {}
@@ -51,18 +51,32 @@ final class AgedQueries {
     table.add("Idle node, cores", idleCores(idleSeconds));
     for (int round = 1; round <= rounds; round++) {
       System.err.printf("Queries after a start, round %d of %d%n", round, rounds);
-      node.stop();
-      long startNs = System.nanoTime();
-      node.start();
-      samples("Start, s").own().add(Figures.secondsSince(startNs));
-      node.awaitQuiet();
-      servers.http().query(chartOf(AgedCloud.WARM_UP_DEVICE));
-      servers.http().query("SELECT LAST * FROM " + AgedCloud.WARM_UP_DEVICE);
+      restart();
       measureLatestValues();
       measureCharts();
       measureHeldDays();
+      restart();
+      measureExplorer();
     }
     results.forEach((title, samples) -> table.add(title, samples.own(), samples.peer()));
+  }
+
+  private void restart() throws Exception {
+    node.stop();
+    long startNs = System.nanoTime();
+    node.start();
+    samples("Start, s").own().add(Figures.secondsSince(startNs));
+    node.awaitQuiet();
+    servers.http().query(chartOf(AgedCloud.WARM_UP_DEVICE));
+    servers.http().query("SELECT LAST * FROM " + AgedCloud.WARM_UP_DEVICE);
+  }
+
+  private void measureExplorer() throws Exception {
+    var explorer = new AgedExplorer(cloud, servers.http());
+    samples("Explore: a search, ms").own().add(explorer.searchMs());
+    String title = "Explore: %s days at %s sites".formatted(cloud.chartedDays(), cloud.sites());
+    samples(title + ", cold, s").own().add(explorer.chartSeconds(rawPoints));
+    samples(title + ", repeated, s").own().add(explorer.chartSeconds(rawPoints));
   }
 
   /** Also copies the points to the peer. */
@@ -100,7 +114,7 @@ final class AgedQueries {
       chart.accept(window.getMin());
       chart.accept(window.getMax());
       chart.accept(window.getAverage());
-      sumOfPoints += window.getSum();
+      rawPoints.combine(window);
       if (servers.peer().isPresent()) {
         servers.peer().get().write("s0", "d0", Arrays.copyOf(timesMs, values.size()), values);
       }
@@ -148,7 +162,7 @@ final class AgedQueries {
             query,
             1,
             (long) cloud.sites() * cloud.chartedDays(),
-            cloud.sites() * sumOfPoints / (double) TimeUnit.DAYS.toSeconds(1));
+            cloud.sites() * rawPoints.getSum() / (double) TimeUnit.DAYS.toSeconds(1));
     samples(title + ", MB read").own().add(cost.readMb());
     samples(title + ", CPU s").own().add(cost.cpuSeconds());
   }

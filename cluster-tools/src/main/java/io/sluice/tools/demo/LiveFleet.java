@@ -139,6 +139,7 @@ public final class LiveFleet implements AutoCloseable {
           StatementExecutionException {
     SimulatedSensors sensors = new SimulatedSensors(site);
     List<String> statements = new ArrayList<>(readings(sensors, PAST_ROWS));
+    statements.addAll(sensors.notes());
     // The join keeps the attributes of an existing sink.
     statements.add(
         "CREATE PIPESINK cloud AS IoTDB (heartbeat_interval_seconds=" + HEARTBEAT_SECONDS + ")");

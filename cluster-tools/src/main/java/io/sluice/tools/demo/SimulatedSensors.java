@@ -1,5 +1,7 @@
 package io.sluice.tools.demo;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.StringJoiner;
@@ -12,9 +14,18 @@ final class SimulatedSensors {
 
   private static final double MINUTE_MS = 60_000;
 
+  /** The oven of this site was offline for some minutes before the demo began. */
+  private static final int OFFLINE_SITE = 2;
+
+  private static final long OFFLINE_FROM_AGO_MS = 24 * 60_000;
+  private static final long OFFLINE_TO_AGO_MS = 18 * 60_000;
+  private static final long RECIPE_MS = 13 * 60_000;
+
   private final int site;
   private final Random noise;
+  private final long startMs = System.currentTimeMillis();
   private long strokes;
+  private int sentSetpoint;
 
   SimulatedSensors(int site) {
     this.site = site;
@@ -23,21 +34,47 @@ final class SimulatedSensors {
 
   /** Returns the oven's readings for {@code rows} intervals, the last of them at {@code lastMs}. */
   String oven(long lastMs, int rows) {
-    StringJoiner values = insert("oven(time, temperature, power, heating, state)");
+    StringJoiner values = insert("oven(time, temperature, power, heating, state, setpoint)");
     for (long timeMs = lastMs - (rows - 1) * INTERVAL_MS; timeMs <= lastMs; timeMs += INTERVAL_MS) {
+      if (isOffline(timeMs)) {
+        continue;
+      }
+      int setpoint = 170 + 5 * site + 10 * (int) (timeMs / RECIPE_MS % 3);
       double phase = phase(timeMs, 6);
       boolean heating = Math.cos(phase) > 0;
       values.add(
           String.format(
               Locale.ROOT,
-              "(%d, %.1f, %.2f, %b, '%s')",
+              "(%d, %.1f, %.2f, %b, '%s', %s)",
               timeMs,
-              180 + 5 * site + 12 * Math.sin(phase) + 0.3 * noise.nextGaussian(),
+              setpoint + 4 * Math.sin(phase) + 0.3 * noise.nextGaussian(),
               (heating ? 7.5 : 1.2) + 0.1 * noise.nextGaussian(),
               heating,
-              heating ? "heating" : "holding"));
+              heating ? "heating" : "holding",
+              setpoint == sentSetpoint ? null : setpoint));
+      sentSetpoint = setpoint;
     }
     return values.toString();
+  }
+
+  private boolean isOffline(long timeMs) {
+    return site == OFFLINE_SITE
+        && timeMs >= startMs - OFFLINE_FROM_AGO_MS
+        && timeMs < startMs - OFFLINE_TO_AGO_MS;
+  }
+
+  /** Returns the statements that describe the oven's series and record its outage. */
+  List<String> notes() {
+    List<String> statements = new ArrayList<>();
+    String alter = "ALTER TIMESERIES root.plant.oven.%s ADD ATTRIBUTES unit='°C', description='%s'";
+    statements.add(alter.formatted("temperature", "Air in the baking chamber"));
+    statements.add(alter.formatted("setpoint", "Target of the recipe, sent on change"));
+    if (site == OFFLINE_SITE) {
+      statements.add(
+          "INSERT INTO root.plant.oven(time, @online) VALUES (%s, false), (%s, true)"
+              .formatted(startMs - OFFLINE_FROM_AGO_MS, startMs - OFFLINE_TO_AGO_MS));
+    }
+    return statements;
   }
 
   /** Like {@link #oven}, for the pump. Its vibration has occasional spikes. */
