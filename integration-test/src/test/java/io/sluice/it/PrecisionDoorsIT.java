@@ -294,11 +294,13 @@ class PrecisionDoorsIT {
       browser.type("[name=user]", "root", Keys.TAB, "root", Keys.ENTER);
       browser.awaitText(".series-panel footer", "100 points");
       browser.hover(".u-over");
-      Browser.eventually(() -> assertThat(browser.text(".tooltip time")).matches(exact));
+      Browser.eventually(() -> assertThat(browser.text(".tooltip p")).matches(exact));
+      browser.press("Download");
+      browser.choose("[name=every]", "Reading");
       browser.press("Download CSV");
       Path file = CLUSTERS.folder().resolve("series.csv");
       Browser.eventually(
-          () -> assertThat(file).content(UTF_8).hasLineCount(101).contains(DATE + "Z,0"));
+          () -> assertThat(file).content(UTF_8).hasLineCount(101).contains(":20.123456789,"));
 
       browser.open(url + "/console/#/query");
       browser.type(

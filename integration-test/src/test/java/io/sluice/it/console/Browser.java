@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.logging.Level;
 import org.awaitility.core.ThrowingRunnable;
 import org.openqa.selenium.By;
+import org.openqa.selenium.Dimension;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
@@ -92,6 +93,26 @@ public final class Browser implements AutoCloseable {
   public void press(String text) {
     By button = By.xpath("(//button[normalize-space()='" + text + "'])[last()]");
     eventually(() -> driver.findElement(button).click());
+  }
+
+  /** Chooses the option of a drop-down list that has this text. */
+  public void choose(String selector, String text) {
+    By option = By.xpath("option[normalize-space()='" + text + "']");
+    eventually(() -> find(selector).findElement(option).click());
+  }
+
+  void back() {
+    driver.navigate().back();
+  }
+
+  /** Resizes the window. */
+  void resize(int width, int height) {
+    driver.manage().window().setSize(new Dimension(width, height));
+  }
+
+  /** Moves the mouse to an offset from the center of an element. */
+  void point(String selector, int right, int down) {
+    eventually(() -> actions().moveToElement(find(selector), right, down).perform());
   }
 
   /** Replaces the text of an input. */

@@ -86,6 +86,14 @@ class ConsoleIT {
   }
 
   @Nested
+  @Order(1)
+  class Trends extends TrendCases {
+    Trends() {
+      super(setup);
+    }
+  }
+
+  @Nested
   @Order(2)
   class Nodes extends NodesCases {
     Nodes() {

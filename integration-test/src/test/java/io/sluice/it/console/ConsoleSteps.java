@@ -1,11 +1,15 @@
 package io.sluice.it.console;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.sluice.it.Sql;
 import io.sluice.tools.demo.LiveFleet;
 import io.sluice.tools.local.LocalNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.awaitility.core.ThrowingRunnable;
 import org.openqa.selenium.Keys;
 
 /** The steps that the groups of {@link ConsoleIT} have in common. */
@@ -63,6 +67,64 @@ class ConsoleSteps {
     try (Sql sql = Sql.at(node)) {
       return sql.table(query);
     }
+  }
+
+  /** Downloads the table of the Explore page with a row for each of some windows. */
+  List<String> download(String every) throws IOException {
+    Path file = directory.resolve("series.csv");
+    Files.deleteIfExists(file);
+    browser.press("Download");
+    browser.choose("[name=every]", every);
+    browser.press("Download CSV");
+    Browser.eventually(() -> assertThat(file).isNotEmptyFile());
+    return Files.readAllLines(file);
+  }
+
+  /**
+   * Returns where each stretch of a line begins in a horizontal strip of the first chart. All
+   * figures are shares of the plot's size, and count from its top left corner.
+   */
+  List<Double> paintedColumns(double top, double bottom) {
+    Object starts =
+        browser.evaluate(
+            """
+            await new Promise(requestAnimationFrame);
+            const [top, bottom] = arguments;
+            const { offsetLeft, offsetTop, offsetWidth: width, offsetHeight: height } = document.querySelector('.u-over');
+            const { data } = document.querySelector('.chart canvas').getContext('2d')
+              .getImageData(offsetLeft, offsetTop + top * height, width, (bottom - top) * height);
+            const columns = new Set();
+            for (let i = 0; i < data.length; i += 4) {
+              const color = [...data.slice(i, i + 3)];
+              if (data[i + 3] > 150 && Math.max(...color) - Math.min(...color) > 90) {
+                columns.add((i / 4) % width);
+              }
+            }
+            return [...columns].filter((x) => !columns.has(x - 1)).sort((a, b) => a - b).map((x) => x / width);
+            """,
+            top, bottom);
+    return ((List<?>) starts).stream().map(at -> ((Number) at).doubleValue()).toList();
+  }
+
+  /** Runs some steps in a window as narrow as a phone. */
+  void onAPhone(ThrowingRunnable steps) throws Throwable {
+    browser.resize(390, 844);
+    try {
+      steps.run();
+    } finally {
+      browser.resize(1360, 900);
+    }
+  }
+
+  /** Asserts that an element is completely visible without any scrolling. */
+  void assertOnScreen(String selector) {
+    String script =
+        """
+        const { left, right, top, bottom } = document.querySelector(arguments[0]).getBoundingClientRect();
+        return left >= 0 && top >= 0 && right <= innerWidth && bottom <= innerHeight;
+        """;
+    Browser.eventually(
+        () -> assertThat(browser.evaluate(script, selector)).as(selector).isEqualTo(true));
   }
 
   void screenshot(String name) throws IOException {

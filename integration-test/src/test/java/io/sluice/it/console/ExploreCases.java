@@ -3,8 +3,6 @@ package io.sluice.it.console;
 import static io.sluice.it.console.Browser.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.List;
@@ -26,19 +24,21 @@ abstract class ExploreCases extends ConsoleSteps {
     screenshot("explore-empty");
     browser.keys(Keys.ARROW_DOWN, Keys.ARROW_DOWN, Keys.ENTER);
 
-    browser.awaitText(".series-panel", "root.site01.plant.pump.vibration", "points · drawn in");
+    browser.awaitText(".series-panel", "root.site01.plant.pump.vibration", "points · loaded in");
     String first = browser.text(".series-panel .last strong");
     eventually(() -> assertThat(browser.text(".series-panel .last strong")).isNotEqualTo(first));
 
     browser.click("[title^='root.site01.plant.oven.heating']");
     browser.click("[title^='root.site01.plant.oven.state']");
-    browser.awaitText("[aria-label='root.site01.plant.oven.heating']", "points · drawn in");
-    browser.awaitText("[aria-label='root.site01.plant.oven.state']", "The newest 100 points");
+    browser.awaitText("[aria-label='root.site01.plant.oven.heating']", "points · loaded in");
+    browser.awaitText("[aria-label='root.site01.plant.oven.state']", "List points");
     screenshot("explore");
+    browser.press("List points");
+    browser.awaitText("dialog", "The newest 100 points");
   }
 
   @Test
-  void aDownsampledChartShowsASpikeAndZooms() throws Exception {
+  void aChartShowsASpikeAndBackUndoesAZoom() throws Exception {
     StringJoiner rows = new StringJoiner(",", "INSERT INTO root.lab.d(time, v) VALUES ", "");
     for (int time = 0; time < 20_000; time++) {
       rows.add("(" + time + "," + (time == 12_345 ? 900 : time % 2) + ")");
@@ -47,19 +47,17 @@ abstract class ExploreCases extends ConsoleSteps {
 
     open(fleet.cloud(), "explore?series=root.lab.d.v");
     browser.awaitText(".series-panel footer", "20,000 points");
-    Object buckets =
-        browser.evaluate(
-            """
-            const { loadBuckets } = await import('./explore/downsample.js');
-            const buckets = await loadBuckets('root.lab.d.v', 'DOUBLE', { from: 0, to: 19999 });
-            return [buckets.length, ...buckets.filter((b) => b.max !== '1.0').map((b) => b.max)];
-            """);
-    assertThat(buckets).isEqualTo(List.of(1000L, "900.0"));
+    assertThat(paintedColumns(0.02, 0.5))
+        .singleElement()
+        .satisfies(at -> assertThat(at).isBetween(0.6, 0.63));
     screenshot("explore-spike");
 
     browser.drag(".u-over", 200);
     eventually(() -> assertThat(browser.text(".series-panel footer")).matches("\\d,\\d{3} poi.*"));
     assertThat(browser.url()).containsPattern("range=\\d+_\\d+");
+
+    browser.back();
+    browser.awaitText(".series-panel footer", "20,000 points");
   }
 
   @Test
@@ -77,9 +75,10 @@ abstract class ExploreCases extends ConsoleSteps {
     browser.click("[role=treeitem]:nth-child(1)");
     browser.click("[role=treeitem]:nth-child(2)");
 
-    browser.awaitText(".series-stack", device, "9007199254740993", "1 point · drawn");
-    browser.awaitText(".series-stack tbody", MARKUP);
-    assertThat(browser.count("main img")).isZero();
+    browser.awaitText(".series-stack", device, "9007199254740993", "1 point · loaded");
+    browser.press("List points");
+    browser.awaitText("dialog tbody", MARKUP);
+    assertThat(browser.count("main img, dialog img")).isZero();
     screenshot("explore-names");
   }
 
@@ -113,13 +112,10 @@ abstract class ExploreCases extends ConsoleSteps {
     browser.type("[name=range]", "2026-03-03 03:10", Keys.ENTER);
     browser.awaitText("[aria-label=Overlay] footer", "724 points");
     assertThat(browser.text(".series-legend"))
-        .containsPattern("oven3.celsius\\s+155\\.\\d{3} to 19\\d\\.\\d{1,3} °C");
+        .containsPattern("oven3\\s+155\\.\\d{3} to 19\\d\\.\\d{1,3} °C");
 
-    browser.press("Download CSV");
-    Path file = directory.resolve("series.csv");
-    eventually(() -> assertThat(file).isNotEmptyFile());
-    assertThat(Files.readAllLines(file))
-        .hasSize(182)
+    assertThat(download("10 seconds"))
+        .hasSize(181)
         .first()
         .asString()
         .contains("oven1.celsius", "oven4.celsius");
@@ -127,9 +123,9 @@ abstract class ExploreCases extends ConsoleSteps {
     browser.type("[type=search]", "oven3.gas");
     browser.click("[title^='root.bakery.hall2.oven3.gas']");
     browser.awaitText(".series-legend", "6 bar");
-    browser.hover(".u-over");
+    browser.point(".u-over", 2, -100);
     browser.awaitText(
-        ".tooltip", "2026-03-03 03:10:00.000", "oven1.celsius", "oven4.celsius", "°C", "bar");
+        ".tooltip", "From 2026-03-03 03:", "oven1.celsius", "oven4.celsius", "°C", "bar");
     screenshot("explore-overlay");
 
     browser.press("Separate");

@@ -167,6 +167,18 @@ abstract class FleetCases extends ConsoleSteps {
     browser.awaitText(".answer", "root.plant.oven", "LastValue");
     screenshot("fleet-answer");
     browser.keys(Keys.ESCAPE);
+
+    run(fleet.cloud(), "ALTER SENDERS 'later*' SET mqtt_rules='# of later edges'");
+    open(fleet.cloud(), "fleet");
+    browser.press("Settings");
+    browser.press("MQTT rules");
+    browser.awaitText("textarea", "# of later edges");
+    browser.type("[name=edges]", "site*");
+    browser.press("Apply");
+    browser.awaitText("dialog [role=alert]", "already have another text");
+    assertThat(browser.evaluate("return document.querySelector('textarea').value"))
+        .asString()
+        .contains("plant/debug", "# of later edges");
     run(fleet.cloud(), "ALTER SENDERS '*' RESET mqtt_rules");
   }
 }

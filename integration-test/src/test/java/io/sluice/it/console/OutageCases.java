@@ -58,17 +58,25 @@ abstract class OutageCases extends ConsoleSteps {
 
   @Test
   @Order(3)
-  void anOnlineEdgeWithAProblemIsListedAsTextAndSilenced() throws Exception {
+  void anOnlineEdgeWithAProblemIsListedAsTextAndSilenced() throws Throwable {
     var edge = new SimulatedSender(500);
     edge.report(new Finding(ProblemCode.READ_ONLY, "<b>full</b>"));
     edge.heartbeat(fleet.cloud().clientAddress().getPort());
     open(fleet.cloud(), "fleet");
     browser.awaitText(".verdict.error", "site500: <b>full</b>");
+    browser.awaitText("tbody tr .badge.ok", "Online");
+    browser.awaitText("tbody tr .badge.error", "1 problem");
 
     open(fleet.cloud(), "problems");
     browser.awaitText(
         "tbody tr:nth-child(2)", "READ_ONLY", "site500", "<b>full</b>", "Free disk space");
     screenshot("problems");
+    onAPhone(
+        () -> {
+          assertOnScreen("tbody tr:nth-child(2) .wrap");
+          assertOnScreen("tbody tr:nth-child(2) button");
+          screenshot("problems-phone");
+        });
     browser.click("tbody tr:nth-child(2) button");
     browser.click("dialog .primary");
     browser.awaitText("tbody tr:nth-child(2)", "site500", "Silenced");

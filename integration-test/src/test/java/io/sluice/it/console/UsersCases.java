@@ -63,7 +63,7 @@ abstract class UsersCases extends ConsoleSteps {
     open(
         fleet.cloud(),
         "explore?series=root.site01.plant.pump.pressure&series=root.site01.plant.oven.power");
-    browser.awaitText("[aria-label='root.site01.plant.oven.power']", "points · drawn in");
+    browser.awaitText("[aria-label='root.site01.plant.oven.power']", "points · loaded in");
     browser.awaitText("[aria-label='root.site01.plant.pump.pressure']", "Status 803");
     screenshot("explore-forbidden");
 

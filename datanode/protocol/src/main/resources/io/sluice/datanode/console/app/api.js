@@ -181,7 +181,32 @@ export function fetchNodeStatus(signal) {
   return sendLoggedIn("node", { signal });
 }
 
-function browserZone() {
+/**
+ * Calls one of the endpoints of the Explore page.
+ * @param {"search" | "trends" | "views" | "views/delete"} route
+ * @param {{body?: object, signal?: AbortSignal}} options
+ */
+export function call(route, options) {
+  return sendLoggedIn(route, options);
+}
+
+/**
+ * Returns the table of a data link.
+ * @param {string} link the part after `/data/`
+ * @returns {Promise<Blob>}
+ */
+export function fetchTable(link) {
+  return sendLoggedIn(`data/${link}`, { read: readTable });
+}
+
+/** @param {Response} response */
+async function readTable(response) {
+  return response.ok
+    ? response.blob()
+    : { message: await response.text(), code: response.status === 401 ? NOT_LOGGED_IN : undefined };
+}
+
+export function browserZone() {
   return new Intl.DateTimeFormat().resolvedOptions().timeZone ?? "UTC";
 }
 
@@ -191,9 +216,10 @@ function browserZone() {
  * @param {object} [options.body] makes the request a POST
  * @param {Record<string, string>} [options.headers]
  * @param {AbortSignal} [options.signal]
+ * @param {(response: Response) => Promise<any>} [options.read] JSON by default
  * @returns {Promise<any>}
  */
-async function send(route, { body, headers, signal }) {
+async function send(route, { body, headers, signal, read = (response) => response.json() }) {
   let response, answer;
   try {
     response = await fetch(`../api/v1/${route}`, {
@@ -202,7 +228,7 @@ async function send(route, { body, headers, signal }) {
       body: JSON.stringify(body),
       signal,
     });
-    answer = await response.json();
+    answer = await read(response);
   } catch {
     throw new ApiError(
       response && !response.ok

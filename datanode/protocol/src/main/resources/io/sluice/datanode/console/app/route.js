@@ -28,3 +28,37 @@ export function currentRoute() {
 export function saveParameters(parameters) {
   history.replaceState(null, "", href(currentRoute().page, parameters));
 }
+
+/**
+ * The open page, if it has asked to follow Back and Forward by itself.
+ * @type {{id: number, listener: (parameters: URLSearchParams) => void} | null}
+ */
+let follower = null;
+
+/**
+ * Lets the current page add steps to the browser's history. A return to one of them does not create the page again.
+ * @param {(parameters: URLSearchParams) => void} listener called after such a return
+ * @param {AbortSignal} signal of the page
+ * @returns {(parameters: Parameters) => void} adds a step
+ */
+export function followHistory(listener, signal) {
+  const own = { id: Math.random(), listener };
+  follower = own;
+  signal.addEventListener("abort", () => (follower = follower === own ? null : follower));
+  history.replaceState(own.id, "");
+  return (parameters) => {
+    const next = href(currentRoute().page, parameters);
+    if (next !== location.hash) {
+      history.pushState(own.id, "", next);
+    }
+  };
+}
+
+/** Passes a changed URL to the current page if it is one of that page's steps, and returns whether it was. */
+export function returnToStep() {
+  const isOwn = follower !== null && follower.id === history.state;
+  if (isOwn) {
+    follower?.listener(currentRoute().parameters);
+  }
+  return isOwn;
+}

@@ -15,7 +15,7 @@ import { changePassword } from "../users/forms.js";
 import { usersPage } from "../users/page.js";
 import { loadAccess, may, maySeeCluster } from "./access.js";
 import { currentLogin, ifForbidden, logOut, selectRows } from "./api.js";
-import { currentRoute, href } from "./route.js";
+import { currentRoute, href, returnToStep } from "./route.js";
 import { startPage } from "./start-page.js";
 import { toggleTheme } from "./theme.js";
 
@@ -111,7 +111,7 @@ export function shell(signal, onLogout) {
     }
   }
 
-  addEventListener("hashchange", showPage, { signal });
+  addEventListener("hashchange", () => returnToStep() || showPage(), { signal });
   addEventListener("keydown", focusSearch, { signal });
   void showPage();
   void clusterName(signal).then((name) => name && render(cluster, name));

@@ -1,15 +1,28 @@
-/** @file Reads the tree of paths, and the units and last values of series. */
-import { execute, ifForbidden, namedRows, selectRows } from "../app/api.js";
-import { quotePath, quotePattern, quoteSuffix, quoteText, splitPath } from "../sql/quote.js";
+/** @file Reads the tree of paths, finds series, and reads their units and last values. */
+import { call, execute, ifForbidden, namedRows, selectRows } from "../app/api.js";
+import { quotePath, quoteSuffix, splitPath } from "../sql/quote.js";
+import { fromMs, toMs } from "../sql/timestamps.js";
 import { compareNames } from "../ui/table.js";
 
 /**
  * @typedef {{path: string, isSeries: boolean}} Entry
  * @typedef {{time: string, value: string, type: string}} LastPoint
+ * @typedef {{path: string, unit: string, description: string}} Details
  */
 
-/** The number of series that a search returns. */
-export const MATCHES_MAX = 200;
+/**
+ * The matches of a search that have the same path below their sites.
+ * @typedef {object} Group
+ * @property {string} suffix
+ * @property {number} rank
+ * @property {number} count
+ * @property {boolean} complete whether every site that has the suffix matches
+ * @property {string[]} sites of the best matches
+ * @property {string} description
+ */
+
+/** The length of the longest text that a search accepts. */
+export const SEARCH_CHARS_MAX = 200;
 
 const UNIT_CHARS_MAX = 16;
 
@@ -41,43 +54,41 @@ export async function loadChildren(path, signal) {
 }
 
 /**
- * Returns the series whose path contains a text or, if it has a `*`, matches it as a pattern. A pattern may omit the
- * start of the path, and the measurement. Returns one more than {@link MATCHES_MAX} if there are too many.
+ * Returns the number of series that have all words of a text, and the best of them.
  * @param {string} text
  * @param {AbortSignal} signal
  */
 export async function searchSeries(text, signal) {
-  if (!text.includes("*")) {
-    return listSeries(`root.** WHERE TIMESERIES CONTAINS ${quoteText(text)}`, signal);
-  }
-  const starts = text.startsWith("root.") ? [text] : [`root.**.${text}`, `root.${text}`];
-  for (const suffix of ["", ".**"]) {
-    const found = await Promise.all(starts.map((start) => listMatches(start + suffix, signal)));
-    const entries = [...new Map(found.flat().map((entry) => [entry.path, entry])).values()];
-    if (entries.length > 0) {
-      return entries;
-    }
-  }
-  return [];
+  /** @type {{total: number, groups: Group[]}} */
+  const found = await call("search", { body: { text }, signal });
+  found.groups.sort((a, b) => b.rank - a.rank || compareNames(a.suffix, b.suffix));
+  return found;
 }
 
 /**
- * @param {string} pattern
+ * Returns the series of a path, in which the site may be `*`. Returns none if the user may not list them.
+ * @param {string} path
+ * @param {number} limit
  * @param {AbortSignal} signal
+ * @returns {Promise<Details[]>}
  */
-function listMatches(pattern, signal) {
-  return listSeries(quotePattern(pattern), signal).catch(ifForbidden([]));
-}
-
-/**
- * @param {string} clauses of SHOW TIMESERIES
- * @param {AbortSignal} signal
- * @returns {Promise<Entry[]>}
- */
-async function listSeries(clauses, signal) {
-  return (await selectRows(`SHOW TIMESERIES ${clauses} LIMIT ${MATCHES_MAX + 1}`, { signal }))
-    .map((row) => ({ path: row.Timeseries ?? "", isSeries: true }))
-    .sort((a, b) => compareNames(a.path, b.path));
+export async function loadDetails(path, limit, signal) {
+  const [, site, ...rest] = splitPath(path);
+  const quoted =
+    site === "*" && rest.length > 0
+      ? `root.*.${quoteSuffix(["root", ...rest].join("."))}`
+      : quotePath(path);
+  const rows = await selectRows(`SHOW TIMESERIES ${quoted} LIMIT ${limit}`, { signal }).catch(
+    ifForbidden([]),
+  );
+  return rows.map((row) => {
+    const properties = { ...JSON.parse(row.Tags ?? "{}"), ...JSON.parse(row.Attributes ?? "{}") };
+    return {
+      path: row.Timeseries ?? "",
+      unit: String(properties.unit ?? "").slice(0, UNIT_CHARS_MAX),
+      description: String(properties.description ?? row.Alias ?? ""),
+    };
+  });
 }
 
 /**
@@ -86,24 +97,21 @@ async function listSeries(clauses, signal) {
  * @param {AbortSignal} signal
  */
 export async function loadUnit(path, signal) {
-  try {
-    const [row] = await selectRows(`SHOW TIMESERIES ${quotePath(path)}`, { signal });
-    const properties = { ...JSON.parse(row?.Tags ?? "{}"), ...JSON.parse(row?.Attributes ?? "{}") };
-    return String(properties.unit ?? "").slice(0, UNIT_CHARS_MAX);
-  } catch {
-    signal.throwIfAborted();
-    return "";
-  }
+  const [details] = await loadDetails(path, 1, signal).catch(() => []);
+  signal.throwIfAborted();
+  return details?.unit ?? "";
 }
 
 /**
  * Returns the last point of each series that has one, and the server's time.
  * @param {string[]} paths at least one
  * @param {AbortSignal} signal
+ * @param {number} [untilMs] the last millisecond that counts
  * @returns {Promise<{points: Map<string, LastPoint>, serverTime: number}>}
  */
-export async function loadLastPoints(paths, signal) {
-  const sql = `SELECT LAST ${paths.map(quoteSuffix).join(", ")} FROM root`;
+export async function loadLastPoints(paths, signal, untilMs) {
+  const where = untilMs === undefined ? "" : ` WHERE time < ${fromMs(untilMs + 1)}`;
+  const sql = `SELECT LAST ${paths.map(quoteSuffix).join(", ")} FROM root${where}`;
   const result = await execute(sql, { signal });
   const points = new Map(
     namedRows(result).map((row) => [
@@ -112,4 +120,18 @@ export async function loadLastPoints(paths, signal) {
     ]),
   );
   return { points, serverTime: result.serverTime };
+}
+
+/**
+ * Returns the whole milliseconds around the first and the last point of the given series, or null if they have none.
+ * @param {string[]} paths
+ * @param {AbortSignal} signal
+ */
+export async function loadExtent(paths, signal) {
+  const calls = paths.map(quoteSuffix).map((series) => `min_time(${series}), max_time(${series})`);
+  const { rows } = await execute(`SELECT ${calls.join(", ")} FROM root`, { signal });
+  const times = (rows[0] ?? []).filter((time) => time !== null).map(toMs);
+  return times.length === 0
+    ? null
+    : { from: Math.floor(Math.min(...times)), to: Math.ceil(Math.max(...times)) };
 }

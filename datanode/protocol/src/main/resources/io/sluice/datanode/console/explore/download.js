@@ -1,38 +1,116 @@
-/** @file Saves the points of the selected series in a time range as a CSV file. */
-import { execute } from "../app/api.js";
-import { downloadCsv } from "../query/csv.js";
-import { quoteSuffix } from "../sql/quote.js";
-import { timeCondition } from "../sql/timestamps.js";
-import { showMessage } from "../ui/dialog.js";
+/** @file The dialog that downloads the series of a chart as a table, or copies its data link. */
+import { browserZone, fetchTable } from "../app/api.js";
+import { saveFile } from "../query/csv.js";
+import { isPlottable } from "../query/values.js";
+import { checkbox, copyButton, dropDown, field } from "../ui/controls.js";
+import { openForm } from "../ui/dialog.js";
+import { h, render } from "../ui/dom.js";
+import { formatSecond, plural } from "../ui/format.js";
+import { dataLink, wholeWindows, WINDOWS } from "./data-link.js";
 
-import { formatCount } from "../ui/format.js";
-import { errorNotice, notice } from "../ui/states.js";
+/** The dialog suggests the shortest windows that give at most this many rows. */
+const USUAL_ROWS_MAX = 10_000;
 
-const ROWS_MAX = 100_000;
-const VALUES_MAX = 500_000;
+const FUNCTIONS = {
+  avg: "Mean",
+  min_value: "Minimum",
+  max_value: "Maximum",
+  last_value: "Last value",
+};
 
 /**
- * @param {string[]} paths at least one
- * @param {import("../ui/chart.js").Interval} interval both ends are included
+ * @param {import("./data-link.js").Shown} shown
+ * @param {import("./trends.js").Trend[]} trends
  */
-export async function downloadPoints(paths, interval) {
-  try {
-    const result = await execute(
-      `SELECT ${paths.map(quoteSuffix).join(", ")} FROM root WHERE ${timeCondition(interval)}`,
-      { rowLimit: Math.min(ROWS_MAX, Math.floor(VALUES_MAX / paths.length)) },
-    );
-    downloadCsv(result, "series");
-    if (result.truncated) {
-      const rows = formatCount(result.rows.length);
-      showMessage(
-        "Download",
-        notice(
-          "warn",
-          `The file contains only the first ${rows} rows. Choose a shorter range, or use ./sluice export.`,
-        ),
-      );
-    }
-  } catch (error) {
-    showMessage("Download", errorNotice(error));
+export function openDownload(shown, trends) {
+  const hasNumbers = trends.some(({ type }) => isPlottable(type));
+  const hasStates = trends.some(({ type }) => !isPlottable(type));
+  const every = dropDown(
+    { ...Object.fromEntries([...WINDOWS].map(([key, { text }]) => [key, text])), "": "Reading" },
+    { name: "every" },
+  );
+  every.value = suggestedWindows(shown.interval, trends);
+  const layout = dropDown(
+    { wide: "A column for each", long: "All in one column" },
+    { name: "layout" },
+  );
+  const functions = Object.entries(FUNCTIONS).map(([name, text]) => {
+    const isLast = name === "last_value";
+    const checked = isLast ? hasStates : name === "avg" && hasNumbers;
+    return {
+      text,
+      input: h("input", { type: "checkbox", name, checked, disabled: !isLast && !hasNumbers }),
+    };
+  });
+  const usesComma = (0.5).toLocaleString().includes(",");
+  const comma = h("input", { type: "checkbox", name: "comma", checked: usesComma });
+  const values = h(
+    "div",
+    { class: "row" },
+    functions.map(({ text, input }) => checkbox(text, input)),
+  );
+  const summary = h("p", { class: "muted" });
+  const address = h("code");
+  const link = () =>
+    dataLink(shown, {
+      every: every.value,
+      functions: functions.filter(({ input }) => input.checked).map(({ input }) => input.name),
+      wide: layout.value === "wide",
+      decimalComma: comma.checked,
+    });
+
+  function update() {
+    values.hidden = layout.disabled = every.value === "";
+    const isMissing = !values.hidden && !functions.some(({ input }) => input.checked);
+    functions.at(-1)?.input.setCustomValidity(isMissing ? "Choose at least one value." : "");
+    render(summary, describe(shown.interval, every.value, hasStates));
+    render(address, new URL(`../data/${link()}`, location.href).href);
   }
+
+  update();
+  openForm({
+    title: "Download a table",
+    content: h(
+      "div",
+      { class: "stack", onchange: update },
+      h("div", { class: "fields" }, field("One row for each", every), field("Series", layout)),
+      values,
+      checkbox("Decimal commas, and semicolons between the cells", comma),
+      summary,
+      h("div", { class: "snippet command" }, address, copyButton("Copy data link", address)),
+      h(
+        "small",
+        {},
+        "Excel, Power BI and scripts can refresh this link. They ask for a user and a password.",
+      ),
+    ),
+    action: "Download CSV",
+    onSubmit: async () => saveFile(await fetchTable(link()), "series.csv"),
+  });
+}
+
+/**
+ * Windows that are shorter than the time between two readings would have empty cells.
+ * @param {import("../ui/chart.js").Interval} interval
+ * @param {import("./trends.js").Trend[]} trends
+ */
+function suggestedWindows({ from, to }, trends) {
+  const leastMs = Math.max((to - from) / USUAL_ROWS_MAX, ...trends.map((one) => one.intervalMs));
+  return [...WINDOWS].find(([, { ms }]) => ms >= leastMs)?.[0] ?? "day";
+}
+
+/**
+ * @param {import("../ui/chart.js").Interval} interval
+ * @param {string} every
+ * @param {boolean} hasStates
+ */
+function describe(interval, every, hasStates) {
+  const { from, to } = wholeWindows(interval, every);
+  const windowMs = WINDOWS.get(every)?.ms;
+  const rows = windowMs ? plural(Math.round((to - from) / windowMs), "window") : "All readings";
+  return [
+    `${rows} from ${formatSecond(from)} to ${formatSecond(to)}, in the time zone ${browserZone()}.`,
+    windowMs && " A cell is empty if nothing is known.",
+    windowMs && hasStates && " A text has only a last value.",
+  ];
 }

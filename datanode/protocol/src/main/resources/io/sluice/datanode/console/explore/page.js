@@ -1,93 +1,99 @@
 /** @file The explore page: the tree of series, and live charts of the selected ones. */
-import { saveParameters } from "../app/route.js";
-import { isPlottable } from "../query/values.js";
+import { followHistory } from "../app/route.js";
 import { splitPath } from "../sql/quote.js";
-import { toMs } from "../sql/timestamps.js";
-import { button, pageHeader, segments } from "../ui/controls.js";
+import { button } from "../ui/controls.js";
 import { h, render } from "../ui/dom.js";
 import { Poller } from "../ui/poller.js";
-import { emptyState, pollerState } from "../ui/states.js";
-import { downloadPoints } from "./download.js";
-import { loadExtent } from "./downsample.js";
+import { emptyState, notice, pollerState } from "../ui/states.js";
+import { openDownload } from "./download.js";
+import { loadView } from "./loader.js";
+import { listViews, saveView } from "./saved-views.js";
 import { Selection, SERIES_MAX } from "./selection.js";
 import { SeriesPanel } from "./series-panel.js";
-import {
-  ALL,
-  interval,
-  parseRange,
-  PRESETS,
-  rangeControls,
-  RangeField,
-  rangeText,
-  RECENT,
-} from "./time-range.js";
+import { ALL_SITES, siteOf, Sites } from "./sites.js";
+import { interval, rangeControls, RangeField } from "./time-range.js";
+import { Toolbar } from "./toolbar.js";
 import { SeriesTree } from "./tree.js";
+import { parseView, viewParameters } from "./view.js";
 
-/** @typedef {import("./time-range.js").TimeRange} TimeRange */
+/** @typedef {import("./view.js").View} View */
 
-const INTERVAL_MS = 2000;
+/** Charts are loaded again when they would have moved by a pixel, but within these limits. */
+const INTERVAL_MS_MIN = 2000;
+const INTERVAL_MS_MAX = 300_000;
 
 /** The tree shows the branches of this many selected series at first. */
 const REVEALED_MAX = 8;
 
 /** @type {import("../app/route.js").Page} */
 export function explorePage(parameters, signal) {
+  let view = parseView(parameters);
+  /** The range to which a double click returns. */
+  let lastPreset = typeof view.range === "string" ? view.range : null;
   const selection = new Selection();
+  const sites = new Sites();
   /** @type {Map<string, SeriesPanel>} */
   const panels = new Map();
-  const rangeField = new RangeField(changeRange);
-  const toolbar = h("div", { class: "row optional" });
-  const controls = h("div", { class: "row" });
+  const addStep = followHistory((earlier) => show(parseView(earlier)), signal);
+  const rangeField = new RangeField((range) => change({ range }));
+  const toolbar = new Toolbar({
+    onChange: change,
+    onSite: (site) =>
+      change({
+        series: sites.switched(view.series, site),
+        overlay: view.overlay || site === ALL_SITES,
+      }),
+    onSave: () => saveView(view, (name) => change({ name })),
+    onDownload: download,
+  });
+  const title = h("h1", { class: "truncate" });
+  const controls = h("div", { class: "row range-controls" });
   const state = h("div", { class: "optional" });
-  const stack = h("div", { class: "series-stack" }, toolbar, state);
-  /** The range that the user chose. Without one, it depends on the age of the points. */
-  let chosen = parseRange(parameters.get("range"));
-  /** The range to which a double click returns. */
-  let lastPreset = typeof chosen === "string" ? chosen : null;
-  let overlay = parameters.has("overlay");
-  selection.replace(parameters.getAll("series"));
-  const parents = selection.series
+  const stack = h("div", { class: "series-stack" }, toolbar.element, state);
+  const charts = new Poller(load, loaded, INTERVAL_MS_MIN, signal);
+  const siteList = new Poller(
+    (request) => sites.load(view.series, request),
+    drawControls,
+    INTERVAL_MS_MAX,
+    signal,
+  );
+  const parents = view.series
     .slice(0, REVEALED_MAX)
-    .map(({ path }) => splitPath(path).slice(0, -1).join("."));
-  const charts = new Poller(refreshPanels, draw, INTERVAL_MS, signal);
+    .filter((path) => siteOf(path) !== ALL_SITES)
+    .map((path) => splitPath(path).slice(0, -1).join("."));
   const tree = new SeriesTree(
     {
       expanded: [...parameters.getAll("open"), ...parents],
       colorOf: (path) => selection.find(path)?.color,
       onToggle: toggle,
-      onDrawAll: (paths) => {
-        selection.replace(paths);
-        overlay = true;
-        changed();
-      },
+      onDraw: (series) => change({ series, overlay: true, name: "" }),
     },
     signal,
   );
 
   /** @param {AbortSignal} request */
-  async function refreshPanels(request) {
-    if (selection.series.length === 0) {
-      return null;
+  async function load(request) {
+    const result = await loadView(view, selection, stack.clientWidth, request);
+    const pixelMs = (result.interval.to - result.interval.from) / 1000;
+    charts.intervalMs = Math.min(INTERVAL_MS_MAX, Math.max(INTERVAL_MS_MIN, pixelMs));
+    return result;
+  }
+
+  function loaded() {
+    stack.ariaBusy = "false";
+    if (charts.error === undefined) {
+      drawPanels();
+    } else {
+      charts.intervalMs = INTERVAL_MS_MIN;
     }
-    const now = await selection.load(request);
-    const recentMs = PRESETS.get(RECENT) ?? 0;
-    const isRecent = selection.series.every(
-      ({ last }) => !last || Math.abs(now - toMs(last.time)) < recentMs,
-    );
-    const range = chosen ?? (isRecent ? RECENT : ALL);
-    const shown = await resolve(range, selection.readablePaths, now, request);
-    request.throwIfAborted();
-    arrangePanels();
-    await Promise.all([...panels.values()].map((panel) => panel.show(shown, now, request)));
-    return { range, shown };
+    tree.draw();
+    drawControls();
   }
 
   /** Gives each series a panel, or one panel to all that are overlaid. */
-  function arrangePanels() {
-    const groups = Map.groupBy(
-      selection.series.filter(({ unit }) => !overlay || unit !== undefined),
-      ({ path, last }) =>
-        overlay && last && isPlottable(last.type) ? "overlay" : `series ${path}`,
+  function drawPanels() {
+    const groups = Map.groupBy(selection.series, ({ path, last }) =>
+      view.overlay && last ? "overlay" : `series ${path}`,
     );
     for (const [key, panel] of panels) {
       if (!groups.has(key)) {
@@ -95,118 +101,97 @@ export function explorePage(parameters, signal) {
         panels.delete(key);
       }
     }
+    let previous = /** @type {Element} */ (state);
     for (const [key, series] of groups) {
       const panel = panels.get(key) ?? new SeriesPanel({ onZoom: zoom, onClose: toggle });
-      panel.setSeries(series);
-      if (!panels.has(key)) {
-        panels.set(key, panel);
-        stack.append(panel.element);
+      panels.set(key, panel);
+      if (previous.nextElementSibling !== panel.element) {
+        previous.after(panel.element);
+      }
+      previous = panel.element;
+      if (charts.value) {
+        panel.show(series, charts.value);
       }
     }
   }
 
   /** @param {string} path */
   function toggle(path) {
-    selection.toggle(path);
-    changed();
+    change({ series: selection.toggled(view.series, path) });
   }
 
   /** @param {import("../ui/chart.js").Interval | null} zoomed */
   function zoom(zoomed) {
-    changeRange(zoomed ? interval(zoomed.from, zoomed.to) : lastPreset);
+    change({ range: zoomed ? interval(zoomed.from, zoomed.to) : lastPreset });
   }
 
-  /** @param {string} layout */
-  function changeLayout(layout) {
-    overlay = layout === "Overlay";
-    changed();
-  }
-
-  /** @param {TimeRange | null} range */
-  function changeRange(range) {
-    chosen = range;
-    rangeField.show(range);
-    lastPreset = typeof range === "string" ? range : lastPreset;
-    changed();
-  }
-
-  function changed() {
-    const saved = new URLSearchParams(selection.series.map(({ path }) => ["series", path]));
-    if (chosen) {
-      saved.set("range", rangeText(chosen));
+  function download() {
+    if (charts.value) {
+      const sources = [...new Set(selection.readable.map(({ source }) => source))];
+      openDownload({ ...charts.value, sources }, [...charts.value.trends.values()]);
     }
-    if (overlay) {
-      saved.set("overlay", "1");
-    }
-    saveParameters(saved);
-    arrangePanels();
-    tree.draw();
-    draw();
+  }
+
+  /** @param {Partial<View>} changes */
+  function change(changes) {
+    addStep(viewParameters({ ...view, ...changes }));
+    show({ ...view, ...changes });
+  }
+
+  /** @param {View} next */
+  function show(next) {
+    view = next;
+    lastPreset = typeof view.range === "string" ? view.range : lastPreset;
+    rangeField.show(view.range);
+    stack.ariaBusy = "true";
+    drawControls();
     void charts.refresh();
+    void siteList.refresh();
   }
 
-  function draw() {
-    const isEmpty = selection.series.length === 0;
-    const { range = null, shown } = (!isEmpty && charts.value) || {};
-    const paths = selection.readablePaths;
-    render(controls, rangeControls(chosen ?? range, shown, changeRange));
+  function drawControls() {
+    const isEmpty = view.series.length === 0;
+    const shown = isEmpty ? undefined : charts.value;
+    const isCurrent = stack.ariaBusy === "false" && charts.error === undefined;
+    render(title, view.name || "Explore");
     render(
-      toolbar,
-      !isEmpty && [
-        segments("Layout", ["Separate", "Overlay"], overlay ? "Overlay" : "Separate", changeLayout),
-        h(
-          "div",
-          { class: "row end" },
-          button("Download CSV", () => shown && downloadPoints(paths, shown), {
-            icon: "download",
-            disabled: !shown || paths.length === 0,
-          }),
-          button("Clear", () => {
-            selection.replace([]);
-            changed();
-          }),
-        ),
-      ],
+      controls,
+      rangeControls(view.range ?? shown?.range ?? null, shown?.interval, (range) =>
+        change({ range }),
+      ),
     );
+    toolbar.show(view, sites.choices(view.series), isCurrent && selection.readable.length > 0);
     render(
       state,
-      isEmpty
-        ? nothingSelected()
-        : (charts.error !== undefined || panels.size === 0) && pollerState(charts),
+      isEmpty ? nothingSelected() : pollerState(charts),
+      !isEmpty &&
+        selection.isCut &&
+        notice("info", `Only the first ${SERIES_MAX} series are drawn. A download has all sites.`),
     );
   }
 
   signal.addEventListener("abort", () => panels.forEach((panel) => panel.close()));
-  rangeField.show(chosen);
-  arrangePanels();
-  draw();
+  rangeField.show(view.range);
+  drawControls();
+  const saved = button("Saved views", () => listViews(change), { icon: "saved" });
   return h(
     "div",
-    { class: "page fixed" },
-    pageHeader("Explore", rangeField.element, controls),
+    { class: "page fixed explore-page" },
+    h(
+      "header",
+      { class: "page-header" },
+      h("div", { class: "row title" }, title, saved),
+      rangeField.element,
+      controls,
+    ),
     h("div", { class: "explore" }, tree.element, stack),
   );
-}
-
-/**
- * Returns the interval that a range stands for at the moment.
- * @param {TimeRange} range
- * @param {string[]} paths
- * @param {number} now
- * @param {AbortSignal} signal
- */
-async function resolve(range, paths, now, signal) {
-  if (typeof range !== "string") {
-    return range;
-  }
-  const extent = range === ALL && paths.length > 0 ? await loadExtent(paths, signal) : null;
-  return extent ? interval(extent.from, extent.to) : interval(now - (PRESETS.get(range) ?? 0), now);
 }
 
 function nothingSelected() {
   return emptyState(
     "explore",
     "Select a series",
-    `Click up to ${SERIES_MAX}, or search for a pattern such as oven*.temperature. Drag across a chart to zoom in, and double-click it to go back.`,
+    `Search for words such as "oven temperature", or click up to ${SERIES_MAX} series. Drag across a chart to zoom in, and go back to undo it.`,
   );
 }

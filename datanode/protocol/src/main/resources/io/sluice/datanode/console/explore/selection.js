@@ -1,25 +1,54 @@
 /** @file The series that the user has selected, with their colors, units and last points. */
 import { ApiError } from "../app/api.js";
-import { loadLastPoints, loadUnit } from "./catalog.js";
+import { toMs } from "../sql/timestamps.js";
+import { formatDuration } from "../ui/format.js";
+import { compareNames } from "../ui/table.js";
+import { loadDetails, loadLastPoints } from "./catalog.js";
+import { ALL_SITES, siteOf } from "./sites.js";
 
 /**
  * @typedef {object} Series
  * @property {string} path
  * @property {number} color
- * @property {string} [unit] "" if it has none, and undefined until it is loaded
+ * @property {string} unit "" if it has none
+ * @property {string} description
+ * @property {string} source the path or pattern of the view that selects it
  * @property {import("./catalog.js").LastPoint} [last]
  * @property {ApiError} [failure] why the node refuses to read it
  */
 
 export const SERIES_MAX = 64;
 
+/** A value is old from this age on. */
+const OLD_MS = 120_000;
+
+/**
+ * Returns the age of a last point that is old, and otherwise "".
+ * @param {import("./catalog.js").LastPoint | undefined} last
+ * @param {number} now
+ */
+export function ageIfOld(last, now) {
+  const ageMs = last ? now - toMs(last.time) : 0;
+  return ageMs < OLD_MS
+    ? ""
+    : `${formatDuration(ageMs / 1000)
+        .split(" ", 2)
+        .join(" ")} ago`;
+}
+
 export class Selection {
   /** @type {Series[]} */
   series = [];
 
-  /** The paths of the series that have points which the user may read. */
-  get readablePaths() {
-    return this.series.filter(({ last }) => last).map(({ path }) => path);
+  /** Whether the view selects more series than are drawn. */
+  isCut = false;
+
+  /** @type {Map<string, import("./catalog.js").Details[]>} */
+  #bySource = new Map();
+
+  /** The series that have points which the user may read. */
+  get readable() {
+    return this.series.filter(({ last }) => last);
   }
 
   /** @param {string} path */
@@ -27,38 +56,83 @@ export class Selection {
     return this.series.find((series) => series.path === path);
   }
 
-  /** @param {string[]} paths */
-  replace(paths) {
-    this.series = [...new Set(paths)].slice(0, SERIES_MAX).map((path, color) => ({ path, color }));
-  }
-
   /**
-   * Adds or removes a series. At the limit, a new one replaces the oldest.
+   * Returns the paths of a view with one series added or removed. At the limit, a new one replaces the oldest.
+   * @param {string[]} sources
    * @param {string} path
    */
-  toggle(path) {
-    if (this.find(path)) {
-      this.series = this.series.filter((series) => series.path !== path);
-      return;
+  toggled(sources, path) {
+    const source = this.find(path)?.source;
+    if (source === undefined && !sources.includes(path)) {
+      const isFull = Math.max(this.series.length, sources.length) >= SERIES_MAX;
+      return [...(isFull ? this.series.map((one) => one.path).slice(1) : sources), path];
     }
-    const kept = this.series.slice(1 - SERIES_MAX);
-    const isFree = (/** @type {number} */ color) => kept.every((series) => series.color !== color);
-    this.series = [...kept, { path, color: [...Array(SERIES_MAX).keys()].find(isFree) ?? 0 }];
+    const expanded = sources.flatMap((one) =>
+      siteOf(one) === ALL_SITES && this.#bySource.get(one)?.some((found) => found.path === path)
+        ? this.series.filter((series) => series.source === one).map((series) => series.path)
+        : [one],
+    );
+    return expanded.filter((one) => one !== path);
   }
 
   /**
-   * Loads the last points and the missing units, and returns the server's time.
+   * Finds the series of a view, loads their last points, and returns the server's time.
+   * @param {string[]} sources
    * @param {AbortSignal} signal
    */
-  async load(signal) {
-    const [now] = await Promise.all([
-      loadLast(this.series, signal),
-      ...this.series.map(async (series) => {
-        series.unit ??= await loadUnit(series.path, signal);
-      }),
-    ]);
+  async load(sources, signal) {
+    const found = await Promise.all(sources.map((source) => this.#resolve(source, signal)));
+    const all = [...Map.groupBy(found.flat(), ({ path }) => path).values()].flatMap((same) =>
+      same.slice(0, 1),
+    );
+    const series = this.#colored(all.slice(0, SERIES_MAX));
+    const now = series.length > 0 ? await loadLast(series, signal) : undefined;
+    signal.throwIfAborted();
+    this.series = series;
+    this.isCut = all.length > SERIES_MAX;
     return now ?? Date.now();
   }
+
+  /**
+   * @param {string} source
+   * @param {AbortSignal} signal
+   */
+  async #resolve(source, signal) {
+    const found =
+      this.#bySource.get(source) ??
+      (await loadDetails(source, SERIES_MAX + 1, signal).catch(ifRefused));
+    if (found.length > 0) {
+      this.#bySource.set(source, found);
+    }
+    const details =
+      siteOf(source) === ALL_SITES && found.length > 0
+        ? found.toSorted((a, b) => compareNames(a.path, b.path))
+        : [{ unit: "", description: "", ...found[0], path: source }];
+    return details.map((one) => ({ ...one, source }));
+  }
+
+  /**
+   * A series keeps its color, and a new one gets the first that is free.
+   * @param {Omit<Series, "color">[]} all
+   * @returns {Series[]}
+   */
+  #colored(all) {
+    const kept = all.map(({ path }) => this.find(path)?.color);
+    const free = [...Array(SERIES_MAX).keys()].filter((color) => !kept.includes(color));
+    return all.map((series, i) => ({ ...series, color: kept[i] ?? free.shift() ?? 0 }));
+  }
+}
+
+/**
+ * The query for the last point shows why the node refuses a path.
+ * @param {unknown} error
+ * @returns {never[]}
+ */
+function ifRefused(error) {
+  if (error instanceof ApiError && error.code) {
+    return [];
+  }
+  throw error;
 }
 
 /**

@@ -1,60 +1,54 @@
-/** @file Shows one series, or several in one chart. A series that is not numeric is a list of its newest points. */
-import { execute } from "../app/api.js";
-import { isPlottable, plotValue } from "../query/values.js";
-import { quoteSuffix, splitPath } from "../sql/quote.js";
-import { timeCondition, toMs } from "../sql/timestamps.js";
-import { alignSeries } from "../ui/align.js";
-import { Chart, swatch } from "../ui/chart.js";
-import { iconButton } from "../ui/controls.js";
+/** @file Shows one series, or several in one chart, with their last values and their gaps. */
+import { isPlottable } from "../query/values.js";
+import { toMs } from "../sql/timestamps.js";
+import { swatch } from "../ui/colors.js";
+import { button, iconButton } from "../ui/controls.js";
 import { h, render } from "../ui/dom.js";
-import { formatAge, formatElapsed, formatTimestamp, formatValue, plural } from "../ui/format.js";
-import { errorNotice, loadingState } from "../ui/states.js";
-import { Table } from "../ui/table.js";
-import { loadBuckets } from "./downsample.js";
+import { formatAge, formatElapsed, formatTimestamp, plural } from "../ui/format.js";
+import { errorNotice, notice } from "../ui/states.js";
+import { showGaps } from "./gaps.js";
+import { naming, toLines, valueText } from "./lines.js";
+import { showPoints } from "./point-list.js";
+import { ageIfOld } from "./selection.js";
+import { TrendChart } from "./trend-chart.js";
 
 /**
- * @typedef {import("../ui/chart.js").Interval} Interval
  * @typedef {import("./selection.js").Series} Series
- * @typedef {import("./downsample.js").Bucket} Bucket
- * @typedef {(string | null)[]} Point A timestamp and a value.
+ * @typedef {import("./lines.js").Line} Line
+ * @typedef {import("./lines.js").Loaded} Loaded
  */
-
-const LISTED_POINTS_MAX = 100;
 
 export class SeriesPanel {
   element;
 
-  /** @type {Series[]} */
-  #series = [];
   #options;
   #closed = new AbortController();
+  #chart;
   #header = h("header");
-  #body = h("div", { class: "series-body" });
-  #overlay = h("div", { class: "overlay" }, loadingState());
+  #notices = h("div", { class: "series-notices optional" });
+  #frame;
   #legend = h("div", { class: "series-legend optional" });
-  #footer = h("footer");
-  /** @type {Chart | null} */
-  #chart = null;
-  /** The server's time when the last points were loaded. */
-  #now = 0;
+  #footer = h("footer", { class: "optional" });
 
-  /** @param {{onZoom: (interval: Interval | null) => void, onClose: (path: string) => void}} options */
+  /**
+   * @param {object} options
+   * @param {(interval: import("../ui/chart.js").Interval | null) => void} options.onZoom
+   * @param {(path: string) => void} options.onClose
+   */
   constructor(options) {
     this.#options = options;
+    this.#chart = new TrendChart(options.onZoom, this.#closed.signal);
+    this.#frame = h("div", { class: "series-frame" }, this.#chart.element);
+    this.#legend.onmouseleave = () => this.#chart.focus(null);
     this.element = h(
       "section",
       { class: "card series-panel" },
       this.#header,
-      h("div", { class: "series-frame" }, this.#body, this.#overlay),
+      this.#notices,
+      this.#frame,
       this.#legend,
       this.#footer,
     );
-  }
-
-  /** @param {Series[]} series at least one; if there are several, all must be plottable */
-  setSeries(series) {
-    this.#series = series;
-    this.#drawHeader();
   }
 
   close() {
@@ -63,67 +57,57 @@ export class SeriesPanel {
   }
 
   /**
-   * Loads and shows an interval. A failure is shown in the panel.
-   * @param {Interval} interval
-   * @param {number} now by the server's clock
-   * @param {AbortSignal} signal
+   * @param {Series[]} all at least one
+   * @param {Loaded} loaded
    */
-  async show(interval, now, signal) {
-    this.#now = now;
-    this.#drawHeader();
-    const { path = "", last, failure } = this.#series[0] ?? {};
-    const request = AbortSignal.any([signal, this.#closed.signal]);
-    const startedAt = performance.now();
-    this.element.classList.toggle("refused", Boolean(failure));
-    if (failure) {
-      render(this.#overlay, errorNotice(failure));
-      return;
-    }
-    try {
-      let count = 0;
-      if (last && isPlottable(last.type)) {
-        count = await this.#plot(interval, request);
-        const elapsed = formatElapsed(performance.now() - startedAt);
-        render(this.#footer, `${plural(count, "point")} · drawn in ${elapsed}`);
-      } else if (last) {
-        count = await this.#list(path, interval, request);
-        render(
-          this.#footer,
-          count < LISTED_POINTS_MAX ? plural(count, "point") : `The newest ${count} points`,
-        );
-      }
-      const reason = last ? "No points in this time range" : "This series has no points";
-      render(this.#overlay, count === 0 && h("p", { class: "muted" }, reason));
-    } catch (error) {
-      if (!request.aborted || request.reason?.name === "TimeoutError") {
-        render(this.#overlay, errorNotice(error));
-      }
-    }
+  show(all, loaded) {
+    const lines = toLines(all, loaded);
+    const present = lines.filter(({ earlier }) => !earlier);
+    const [only] = all.length === 1 ? all : [];
+    this.element.ariaLabel = this.#chart.element.ariaLabel = only?.path ?? "Overlay";
+    this.element.classList.toggle("undrawn", lines.length === 0);
+    this.element.classList.toggle("band", lines.length <= 2 && lines.every(({ isBand }) => isBand));
+    render(this.#header, only ? this.#seriesHeader(only, loaded.now) : overlayHeader(all));
+    render(
+      this.#notices,
+      only?.failure && errorNotice(only.failure),
+      !only?.failure &&
+        lines.length === 0 &&
+        h("p", { class: "muted" }, "This series does not exist, or has no points."),
+      lines.map(
+        ({ label, trend }) => trend.refusal && notice("warn", `${label}: ${trend.refusal}`),
+      ),
+    );
+    render(this.#legend, !only && present.map((line) => this.#legendEntry(line, loaded.now)));
+    render(this.#footer, lines.length > 0 && this.#summary(present, loaded));
+    this.#frame.hidden = lines.length === 0;
+    this.#chart.draw(lines, loaded.interval, loaded.now);
   }
 
-  #drawHeader() {
-    const [series, ...others] = this.#series;
-    this.element.ariaLabel = others.length > 0 ? "Overlay" : (series?.path ?? "");
-    if (!series || others.length > 0) {
-      render(this.#header, h("h2", {}, `${this.#series.length} series`));
-      return;
-    }
-    const { path, color, last } = series;
-    render(
-      this.#header,
+  /**
+   * @param {Series} series
+   * @param {number} now
+   */
+  #seriesHeader({ path, color, unit, description, last }, now) {
+    return [
       swatch(color),
-      h("h2", { class: "truncate", title: path }, path),
+      h(
+        "div",
+        { class: "series-name" },
+        h("h2", { class: "truncate", title: path }, path),
+        description && h("small", { class: "truncate", title: description }, description),
+      ),
       h("span", { class: "tag" }, last?.type),
       h(
         "span",
         { class: "last", title: last && `${last.value} at ${formatTimestamp(last.time)}` },
         last && [
-          h("strong", { class: "truncate" }, valueText(series, last.value, last.value)),
-          this.#now > 0 && h("span", { class: "muted" }, formatAge(this.#now - toMs(last.time))),
+          h("strong", { class: "truncate" }, valueText(last.type, unit, last.value, last.value)),
+          h("span", { class: "muted" }, formatAge(now - toMs(last.time))),
         ],
       ),
       this.#closeButton(path),
-    );
+    ];
   }
 
   /** @param {string} path */
@@ -132,127 +116,76 @@ export class SeriesPanel {
   }
 
   /**
-   * @param {Interval} interval
-   * @param {AbortSignal} signal
+   * @param {Line} line
+   * @param {number} now
    */
-  async #plot(interval, signal) {
-    const all = this.#series;
-    const isOverlay = all.length > 1;
-    const loaded = await Promise.all(
-      all.map(({ path, last }) => loadBuckets(path, last?.type ?? "", interval, signal)),
-    );
-    const { times, aligned } = alignSeries(withSharedTimes(loaded));
-    const options = {
-      label: this.element.ariaLabel ?? "",
-      cursorGroup: "explore",
-      onZoom: this.#options.onZoom,
-    };
-    this.#chart ??= new Chart(options, this.#closed.signal);
-    if (!this.#chart.element.isConnected) {
-      this.#body.replaceChildren(this.#chart.element);
-    }
-    const lines = all.map((series, i) =>
-      toLine(series, isOverlay ? shortName(series) : "", aligned[i] ?? []),
-    );
-    const timestamps = new Map(loaded.flat().map(({ time, timestamp }) => [time, timestamp]));
-    this.#chart.draw(times, lines, interval, timestamps);
-    render(
-      this.#legend,
-      isOverlay && all.map((series, i) => this.#legendEntry(series, loaded[i] ?? [])),
-    );
-    return loaded.flat().reduce((sum, { count }) => sum + count, 0);
-  }
-
-  /**
-   * @param {Series} series
-   * @param {Bucket[]} buckets
-   */
-  #legendEntry(series, buckets) {
-    const [min] = buckets.map(({ min }) => min).sort((a, b) => Number(a) - Number(b));
-    const [max] = buckets.map(({ max }) => max).sort((a, b) => Number(b) - Number(a));
+  #legendEntry(line, now) {
+    const { series, trend } = line;
+    const focus = () => this.#chart.focus(line);
+    const age = ageIfOld(series.last, now);
     return h(
       "div",
-      { "data-key": series.path },
+      { "data-key": series.path, onmouseenter: focus, onclick: focus },
       swatch(series.color),
-      h("span", { class: "truncate grow", title: series.path }, shortName(series)),
-      h("span", { class: "muted" }, min && max ? valueText(series, min, max) : "no points"),
+      h(
+        "span",
+        { class: "truncate grow", title: `${series.path}\n${series.description}` },
+        line.label,
+      ),
+      trend.gaps.length > 0 && h("span", { class: "toned warn" }, plural(trend.gaps.length, "gap")),
+      h("span", { class: "muted truncate" }, extremesText(line)),
+      age && h("span", { class: "age", title: "The age of the last value" }, age),
       this.#closeButton(series.path),
     );
   }
 
   /**
-   * @param {string} path
-   * @param {Interval} interval
-   * @param {AbortSignal} signal
+   * @param {Line[]} lines
+   * @param {Loaded} loaded
    */
-  async #list(path, interval, signal) {
-    const { rows } = await execute(
-      `SELECT ${quoteSuffix(path)} FROM root WHERE ${timeCondition(interval)}` +
-        ` ORDER BY time DESC LIMIT ${LISTED_POINTS_MAX}`,
-      { signal },
-    );
-    /** @type {Table<Point>} */
-    const table = new Table({
-      label: path,
-      columns: [
-        { title: "Time", style: "muted", cell: ([time]) => formatTimestamp(time ?? "") },
-        { title: "Value", style: "wide", cell: ([, value]) => h("span", { title: value }, value) },
-      ],
-      redraw: () => {},
-    });
-    render(this.#body, rows.length > 0 && table.view(rows));
-    return rows.length;
+  #summary(lines, { interval, hold, elapsedMs, earlier }) {
+    const gaps = lines.reduce((sum, { trend }) => sum + trend.gaps.length, 0);
+    const counted = lines.flatMap(({ trend }) => trend.points ?? []);
+    const [only] = lines.length === 1 ? lines : [];
+    const facts = [
+      earlier && `Pale: ${earlier}`,
+      lines.some(({ assumedFrom, trend }) => assumedFrom < (trend.spans.at(-1)?.to ?? -Infinity)) &&
+        "Dashed: no newer value",
+      counted.length > 0 &&
+        plural(
+          counted.reduce((sum, points) => sum + points),
+          "point",
+        ),
+      `loaded in ${formatElapsed(elapsedMs)}`,
+    ];
+    return [
+      gaps > 0 &&
+        button(`Explain ${plural(gaps, "gap")}`, () => showGaps(lines, hold, this.#options.onZoom)),
+      only &&
+        !isPlottable(only.trend.type) &&
+        button("List points", () => showPoints(only.series.path, interval)),
+      h("span", {}, facts.filter(Boolean).join(" · ")),
+    ];
   }
 }
 
-/**
- * Gives the buckets that start together the time of their earliest point, which keeps the common time axis short.
- * @param {Bucket[][]} series
- */
-function withSharedTimes(series) {
-  /** @type {Map<number, number>} */
-  const earliest = new Map();
-  for (const { start, time } of series.flat()) {
-    earliest.set(start, Math.min(time, earliest.get(start) ?? time));
+/** @param {Series[]} all */
+function overlayHeader(all) {
+  const { common } = naming(all);
+  return [
+    common && h("h2", { class: "truncate", title: common }, common),
+    h(common ? "span" : "h2", { class: common && "tag" }, `${all.length} series`),
+  ];
+}
+
+/** @param {Line} line */
+function extremesText({ trend: { spans, type }, unit, isBand }) {
+  if (spans.length === 0) {
+    return "no data";
   }
-  return series.map((buckets) =>
-    buckets.map((bucket) => ({ ...bucket, time: earliest.get(bucket.start) ?? bucket.time })),
-  );
-}
-
-/** @param {Series} series */
-function shortName({ path }) {
-  return path.replace(/^root\./, "");
-}
-
-/**
- * Returns a rounded value, or a range of values, with its unit.
- * @param {Series} series
- * @param {string} min
- * @param {string} max
- */
-function valueText({ last, unit }, min, max) {
-  const type = last?.type ?? "";
-  const format = (/** @type {string} */ text) =>
-    type === "BOOLEAN" ? String(plotValue(text) === 1) : formatValue(text, type);
-  return [[...new Set([format(min), format(max)])].join(" to "), unit].filter(Boolean).join(" ");
-}
-
-/**
- * @param {Series} series
- * @param {string} label
- * @param {(Bucket | null | undefined)[]} buckets
- * @returns {import("../ui/chart.js").Line}
- */
-function toLine(series, label, buckets) {
-  return {
-    label,
-    color: series.color,
-    unit: series.unit,
-    quantity: splitPath(series.path).at(-1),
-    binary: series.last?.type === "BOOLEAN",
-    values: buckets.map((bucket) => bucket && plotValue(bucket.max)),
-    lows: buckets.map((bucket) => bucket && plotValue(bucket.min)),
-    text: (i) => valueText(series, buckets[i]?.min ?? "", buckets[i]?.max ?? ""),
-  };
+  const values = [...new Set(spans.flatMap(({ min, max }) => [min, max]))];
+  const ordered = isBand
+    ? values.sort()
+    : values.filter((text) => text !== "NaN").sort((a, b) => Number(a) - Number(b));
+  return valueText(type, unit, ordered[0] ?? "NaN", ordered.at(-1) ?? "NaN");
 }

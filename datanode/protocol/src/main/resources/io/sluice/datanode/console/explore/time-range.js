@@ -29,6 +29,8 @@ export const PRESETS = new Map([
   ["6h", 360 * MINUTE],
   ["24h", 1440 * MINUTE],
   ["7d", 7 * 1440 * MINUTE],
+  ["30d", 30 * 1440 * MINUTE],
+  ["1y", 365 * 1440 * MINUTE],
 ]);
 
 /**
@@ -86,7 +88,7 @@ export function rangeControls(range, shown, onChange) {
     shown && preset && h("span", { class: "live", "data-key": "live" }, "Live"),
     h(
       "div",
-      { class: "row tight" },
+      { class: "row tight movers" },
       mover("left", "Earlier", -0.5, -0.5),
       mover("minus", "Zoom out", -0.5, 0.5),
       mover("plus", "Zoom in", 0.25, -0.25),

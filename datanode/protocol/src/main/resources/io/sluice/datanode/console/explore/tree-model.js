@@ -1,6 +1,9 @@
 /** @file Which paths of the tree are expanded or found, and the rows that result. */
-import { splitPath } from "../sql/quote.js";
-import { loadChildren, MATCHES_MAX, searchSeries } from "./catalog.js";
+import { nodeName, splitPath } from "../sql/quote.js";
+import { loadChildren, searchSeries } from "./catalog.js";
+import { shortName } from "./lines.js";
+import { SERIES_MAX } from "./selection.js";
+import { ALL_SITES, pathAt } from "./sites.js";
 
 /**
  * @typedef {import("./catalog.js").Entry} Entry
@@ -8,7 +11,8 @@ import { loadChildren, MATCHES_MAX, searchSeries } from "./catalog.js";
  * @property {"branch" | "series" | "more"} kind "more" stands for children that are not shown yet
  * @property {string} path for "more", the parent's
  * @property {string} label
- * @property {string} [device] for a match of a search, which is shown without its ancestors
+ * @property {string} [details] for a match of a search, which is shown without its ancestors
+ * @property {import("./catalog.js").Group} [group] for the branch of a tag that matches at several sites
  * @property {number} level from 1
  * @property {boolean} [expanded]
  */
@@ -26,14 +30,14 @@ export class TreeModel {
   #expanded = new Map([[ROOT, CHILDREN_STEP]]);
   /** @type {Map<string, Entry[]>} */
   #children = new Map();
-  /** The text that the paths of series must contain, or "" to show the tree. */
+  /** The words to search for, or "" to show the tree. */
   search = "";
-  /** @type {{search: string, entries: Entry[]} | null} */
+  /** @type {{search: string, total: number, groups: import("./catalog.js").Group[]} | null} */
   #matches = null;
 
-  /** Whether the rows are the result of a search that found more series than it lists. */
-  get hasMoreMatches() {
-    return this.search !== "" && (this.#matches?.entries.length ?? 0) > MATCHES_MAX;
+  /** The result of the search, or null while the tree is shown. */
+  get matches() {
+    return this.search === "" ? null : this.#matches;
   }
 
   /**
@@ -75,15 +79,44 @@ export class TreeModel {
       return this.#rowsBelow(ROOT, 1, signal);
     }
     if (this.#matches?.search !== search) {
-      this.#matches = { search, entries: await searchSeries(search, signal) };
+      const found = await searchSeries(search, signal);
+      signal.throwIfAborted();
+      this.#matches = { search, ...found };
+      if (found.groups.length === 1 && found.groups[0]) {
+        this.reveal(pathAt(ALL_SITES, found.groups[0].suffix));
+      }
     }
-    return this.#matches.entries.slice(0, MATCHES_MAX).map(({ path }) => ({
-      kind: "series",
-      path,
-      label: splitPath(path).at(-1) ?? path,
-      device: splitPath(path).slice(1, -1).join("."),
-      level: 1,
-    }));
+    return this.#matches.groups.flatMap((group) => this.#groupRows(group));
+  }
+
+  /**
+   * @param {import("./catalog.js").Group} group
+   * @returns {TreeRow[]}
+   */
+  #groupRows(group) {
+    const { suffix, sites, count, description } = group;
+    const path = pathAt(count === 1 ? (sites[0] ?? "") : ALL_SITES, suffix);
+    const nodes = splitPath(count === 1 ? path : `root.${suffix}`);
+    const label = nodeName(nodes.at(-1) ?? "");
+    const details = [shortName(nodes.slice(0, -1).join(".")), description]
+      .filter(Boolean)
+      .join(" · ");
+    if (count === 1) {
+      return [{ kind: "series", path, label, details, level: 1 }];
+    }
+    const expanded = this.#expanded.has(path);
+    return [
+      { kind: "branch", path, label, details, level: 1, expanded, group },
+      ...(expanded ? sites : []).map(
+        (site) =>
+          /** @type {TreeRow} */ ({
+            kind: "series",
+            path: pathAt(site, suffix),
+            label: nodeName(site),
+            level: 2,
+          }),
+      ),
+    ];
   }
 
   /**
@@ -121,4 +154,14 @@ export class TreeModel {
     }
     return rows;
   }
+}
+
+/**
+ * Returns the paths that draw a group. A pattern also selects the sites that join later.
+ * @param {import("./catalog.js").Group} group
+ */
+export function sourcesOf({ suffix, sites, count, complete }) {
+  return (complete && count > 1 ? [ALL_SITES] : sites.slice(0, SERIES_MAX)).map((site) =>
+    pathAt(site, suffix),
+  );
 }

@@ -1,20 +1,26 @@
 /** @file The searchable tree of series with their last values. It follows the ARIA pattern for trees. */
 import { ifForbidden } from "../app/api.js";
-import { swatch } from "../ui/chart.js";
+import { swatch } from "../ui/colors.js";
 import { button, iconButton, searchField } from "../ui/controls.js";
 import { h, render } from "../ui/dom.js";
-import { formatTimestamp, formatValue } from "../ui/format.js";
+import { formatCount, formatTimestamp, formatValue } from "../ui/format.js";
 import { icon } from "../ui/icons.js";
 import { Poller } from "../ui/poller.js";
 import { emptyState, pollerState } from "../ui/states.js";
-import { loadLastPoints, MATCHES_MAX } from "./catalog.js";
-import { SERIES_MAX } from "./selection.js";
-import { TreeModel } from "./tree-model.js";
+import { loadLastPoints, SEARCH_CHARS_MAX } from "./catalog.js";
+import { ageIfOld, SERIES_MAX } from "./selection.js";
+import { sourcesOf, TreeModel } from "./tree-model.js";
 
-/** @typedef {import("./tree-model.js").TreeRow} TreeRow */
+/**
+ * @typedef {import("./tree-model.js").TreeRow} TreeRow
+ * @typedef {object} Content
+ * @property {TreeRow[]} rows
+ * @property {TreeModel["matches"]} matches
+ * @property {Awaited<ReturnType<typeof loadLastPoints>> | null} last
+ */
 
 const INTERVAL_MS = 3000;
-const SEARCH_DELAY_MS = 250;
+const SEARCH_DELAY_MS = 120;
 
 /** Identifies a row. The row for more children has the path of its parent. */
 const keyOf = (/** @type {TreeRow} */ { kind, path }) => `${kind} ${path}`;
@@ -25,6 +31,7 @@ export class SeriesTree {
   #model = new TreeModel();
   #body = h("div", { class: "tree-body" });
   #options;
+  /** @type {Poller<Content>} */
   #content;
   /** The key of the one row that Tab reaches. */
   #current = "";
@@ -34,7 +41,7 @@ export class SeriesTree {
    * @param {string[]} options.expanded the branches to show at first
    * @param {(path: string) => number | undefined} options.colorOf the color of a selected series
    * @param {(path: string) => void} options.onToggle
-   * @param {(paths: string[]) => void} options.onDrawAll called with the matches of a search
+   * @param {(paths: string[]) => void} options.onDraw called with the matches of a search
    * @param {AbortSignal} signal
    */
   constructor(options, signal) {
@@ -47,10 +54,10 @@ export class SeriesTree {
       signal,
     );
     let timer = 0;
-    const search = searchField("Search by name or pattern", "", (text) => {
+    const search = searchField("Search names and descriptions", "", (text) => {
       clearTimeout(timer);
       timer = setTimeout(() => {
-        this.#model.search = text;
+        this.#model.search = text.slice(0, SEARCH_CHARS_MAX);
         void this.#content.refresh();
       }, SEARCH_DELAY_MS);
     });
@@ -70,12 +77,17 @@ export class SeriesTree {
 
   /** @param {AbortSignal} signal */
   async #load(signal) {
-    const isSearch = this.#model.search !== "";
     const rows = await this.#model.load(signal);
+    const { matches } = this.#model;
+    // The matches appear before their values, which can take longer.
+    if (this.#content.value && !signal.aborted) {
+      this.#content.value = { ...this.#content.value, rows, matches };
+      this.draw();
+    }
     const paths = rows.filter(({ kind }) => kind === "series").map(({ path }) => path);
     const last =
       paths.length > 0 ? await loadLastPoints(paths, signal).catch(ifForbidden(null)) : null;
-    return { rows, lastPoints: last?.points, matches: isSearch ? paths : [] };
+    return { rows, matches, last };
   }
 
   draw() {
@@ -96,25 +108,31 @@ export class SeriesTree {
           attributes,
           rows?.map((row) => this.#row(row)),
         ),
-      this.#model.hasMoreMatches &&
-        h("p", { class: "muted padded" }, `Only the first ${MATCHES_MAX} matches are listed.`),
+      this.#remainder(),
     );
     if (isFirst) {
       const wanted = `branch ${this.#options.expanded[0]}`;
-      this.#items()
-        .find((item) => item.dataset.key === wanted)
-        ?.scrollIntoView({ block: "center" });
+      const item = this.#items().find(({ dataset }) => dataset.key === wanted);
+      // scrollIntoView would also move the page, and on a phone hide the charts.
+      this.#body.scrollTop = (item?.offsetTop ?? 0) - this.#body.clientHeight / 2;
     }
   }
 
   #drawAllButton() {
-    const matches = this.#content.value?.matches ?? [];
-    const text =
-      matches.length > SERIES_MAX ? `Draw the first ${SERIES_MAX}` : `Draw all ${matches.length}`;
+    const { total = 0, groups = [] } = this.#content.value?.matches ?? {};
+    const draw = () => this.#options.onDraw(groups.flatMap(sourcesOf));
     return (
-      matches.length > 1 &&
-      button(text, () => this.#options.onDrawAll(matches), { icon: "explore" })
+      groups.length > 1 &&
+      total <= SERIES_MAX &&
+      button(`Draw all ${total}`, draw, { icon: "explore" })
     );
+  }
+
+  #remainder() {
+    const { total = 0, groups = [] } = this.#content.value?.matches ?? {};
+    const listed = groups.reduce((sum, { sites }) => sum + sites.length, 0);
+    const text = `Only ${formatCount(listed)} of ${formatCount(total)} matches are listed. Add a word.`;
+    return listed < total && h("p", { class: "muted padded" }, text);
   }
 
   #nothing() {
@@ -122,17 +140,18 @@ export class SeriesTree {
       ? emptyState(
           "search",
           "No series matches",
-          "Search for a part of a path, or for a pattern such as oven*.temperature. Case matters.",
+          "Each word must occur in the path, the alias, a tag or an attribute such as the description.",
         )
       : emptyState("explore", "No series yet", "A series appears here with its first point.");
   }
 
   /** @param {TreeRow} row */
   #row(row) {
-    const { kind, path, label, level, expanded } = row;
+    const { kind, path, label, level, expanded, details, group } = row;
     const color = kind === "series" ? this.#options.colorOf(path) : undefined;
-    const last = kind === "series" ? this.#content.value?.lastPoints?.get(path) : undefined;
-    const marker = color === undefined ? h("span", { class: "swatch" }) : swatch(color);
+    const last = kind === "series" ? this.#content.value?.last?.points.get(path) : undefined;
+    const age = ageIfOld(last, this.#content.value?.last?.serverTime ?? 0);
+    const marker = color === undefined ? h("span", { class: "swatch unused" }) : swatch(color);
     return h(
       "div",
       {
@@ -143,7 +162,13 @@ export class SeriesTree {
         "aria-expanded": kind === "branch" && String(expanded),
         "aria-selected": kind === "series" && String(color !== undefined),
         tabindex: keyOf(row) === this.#current ? 0 : -1,
-        title: last ? `${path}\n${last.type}, last point at ${formatTimestamp(last.time)}` : path,
+        title: [
+          path,
+          group?.description,
+          last && `${last.type}, last point at ${formatTimestamp(last.time)}`,
+        ]
+          .filter(Boolean)
+          .join("\n"),
         onclick: () => this.#activate(row),
         onfocus: () => this.#makeCurrent(row),
       },
@@ -153,9 +178,25 @@ export class SeriesTree {
         { class: "marker" },
         kind === "branch" ? icon("right") : kind === "series" && marker,
       ),
-      h("span", { class: "label" }, label, row.device && h("small", {}, row.device)),
-      last && h("span", { class: "value" }, formatValue(last.value, last.type)),
+      h("span", { class: "label" }, label, details && h("small", {}, details)),
+      last &&
+        h(
+          "span",
+          { class: "value" },
+          formatValue(last.value, last.type),
+          age && h("small", { class: "age" }, age),
+        ),
+      group && this.#drawButton(group),
     );
+  }
+
+  /** @param {import("./catalog.js").Group} group */
+  #drawButton(group) {
+    const onclick = (/** @type {Event} */ event) => {
+      event.stopPropagation();
+      this.#options.onDraw(sourcesOf(group));
+    };
+    return h("button", { tabindex: -1, onclick }, `Draw ${formatCount(group.count)} sites`);
   }
 
   /** @param {TreeRow} row */
@@ -206,7 +247,7 @@ export class SeriesTree {
       End: () => focus(rows.length - 1),
       ArrowRight: () => (isClosed ? this.#activate(row) : focus(index + 1)),
       ArrowLeft: () => (row.expanded ? this.#activate(row) : focus(parent())),
-      Enter: () => this.#activate(row),
+      Enter: () => (row.group ? this.#options.onDraw(sourcesOf(row.group)) : this.#activate(row)),
       " ": () => this.#activate(row),
     };
     const action = actions[event.key];

@@ -92,6 +92,6 @@ function parseDay(text, now) {
  * @param {Date} date
  * @param {number} days
  */
-function addDays(date, days) {
+export function addDays(date, days) {
   return new Date(new Date(date).setDate(date.getDate() + days));
 }

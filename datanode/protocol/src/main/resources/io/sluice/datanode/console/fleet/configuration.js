@@ -92,8 +92,7 @@ export function configurationCard(sender, onChanged) {
  */
 export function configurationButtons(onChanged) {
   return (
-    mayConfigure() &&
-    KINDS.map((kind) => button(kind.label, () => edit(kind, edgeTarget(null), "", onChanged)))
+    mayConfigure() && KINDS.map((kind) => button(kind.label, () => editLatest(kind, onChanged)))
   );
 }
 
@@ -114,6 +113,21 @@ export function editButton(row, onChanged) {
 }
 
 /**
+ * Returns the newest stored setting of a kind.
+ * @param {Kind} kind
+ * @param {string} edges a quoted ID or pattern, or "" for any
+ */
+async function loadStored({ name }, edges) {
+  const [all, applying] = await Promise.all(
+    ["", edges].map(async (scope) =>
+      (await selectRows(`SHOW SENDER SETTINGS ${scope}`)).filter((row) => row.Attribute === name),
+    ),
+  );
+  // A pattern can have a setting before any of its edges has joined.
+  return all?.findLast((row) => quoteText(row.Senders ?? "") === edges) ?? applying?.at(-1);
+}
+
+/**
  * @param {Kind} kind
  * @param {Sender} sender
  * @param {() => Promise<void>} onChanged
@@ -121,13 +135,20 @@ export function editButton(row, onChanged) {
 async function editStored(kind, sender, onChanged) {
   const target = edgeTarget(sender);
   try {
-    const stored = await selectRows(`SHOW SENDER SETTINGS ${target.quoted()}`);
-    edit(
-      kind,
-      target,
-      stored.findLast((row) => row.Attribute === kind.name)?.Value ?? "",
-      onChanged,
-    );
+    edit(kind, target, (await loadStored(kind, target.quoted()))?.Value ?? "", onChanged);
+  } catch (error) {
+    showMessage(kind.label, errorNotice(error));
+  }
+}
+
+/**
+ * @param {Kind} kind
+ * @param {() => Promise<void>} onChanged
+ */
+async function editLatest(kind, onChanged) {
+  try {
+    const stored = await loadStored(kind, "");
+    edit(kind, edgeTarget(null, stored?.Senders ?? ""), stored?.Value ?? "", onChanged);
   } catch (error) {
     showMessage(kind.label, errorNotice(error));
   }
@@ -139,7 +160,10 @@ async function editStored(kind, sender, onChanged) {
  * @param {string} value
  * @param {() => Promise<void>} onChanged
  */
-function edit({ name, label, example, hint }, target, value, onChanged) {
+function edit(kind, target, value, onChanged) {
+  const { name, label, example, hint } = kind;
+  /** The stored texts that the user has seen. */
+  const seen = new Set([value, ""]);
   const text = h("textarea", { name, rows: 10, placeholder: example, spellcheck: "false" }, value);
   const statement = () => `ALTER SENDERS ${target.quoted()} SET ${name}=${quoteText(text.value)}`;
   openForm({
@@ -154,6 +178,16 @@ function edit({ name, label, example, hint }, target, value, onChanged) {
       dryRun(statement),
     ],
     action: "Apply",
-    onSubmit: () => target.send(statement(), onChanged),
+    onSubmit: async () => {
+      const stored = (await loadStored(kind, target.quoted()))?.Value ?? "";
+      if (!seen.has(stored)) {
+        seen.add(stored);
+        text.value = `${stored}\n\n${text.value}`;
+        throw new Error(
+          "These edges already have another text, which now stands above yours. Remove what you do not need, and apply it again.",
+        );
+      }
+      await target.send(statement(), onChanged);
+    },
   });
 }

@@ -20,7 +20,7 @@ import { emptyState, notice } from "../ui/states.js";
 import { Table } from "../ui/table.js";
 import { configurationCard } from "./configuration.js";
 import { requestButtons, requestTable } from "./requests.js";
-import { loadFleet } from "./senders.js";
+import { loadFleet, stateBadge } from "./senders.js";
 import { changeSettings, settingsList } from "./settings.js";
 import { liveView, showRows, timeColumn } from "./view.js";
 
@@ -133,7 +133,7 @@ function note(text) {
  * @param {() => Promise<void>} onChanged
  */
 function header(sender, onChanged) {
-  const { name, tone, state, row } = sender;
+  const { name, row } = sender;
   // A row without a status describes a peer that has not authenticated, and may name any edge.
   const isKnown = Boolean(row.Status);
   const isRevoked = row.State === "REVOKED";
@@ -141,7 +141,7 @@ function header(sender, onChanged) {
     "header",
     { class: "page-header" },
     h("h1", { class: "truncate" }, h("a", { href: href("fleet") }, "Fleet"), name),
-    badge(tone, state),
+    stateBadge(sender),
     h(
       "div",
       { class: "row end" },

@@ -1,11 +1,11 @@
 /** @file The list of all edges, problems first. */
 import { href, saveParameters } from "../app/route.js";
-import { badge, searchField } from "../ui/controls.js";
+import { searchField } from "../ui/controls.js";
 import { h } from "../ui/dom.js";
 import { formatAge, formatBytes, formatDuration } from "../ui/format.js";
 import { emptyState } from "../ui/states.js";
 import { Table } from "../ui/table.js";
-import { loadFleet } from "./senders.js";
+import { loadFleet, stateBadge } from "./senders.js";
 import { fleetSummary } from "./summary.js";
 import { liveView } from "./view.js";
 
@@ -36,8 +36,9 @@ const COLUMNS = [
       ),
     sortKey: ({ name }) => name,
   },
-  { title: "State", cell: ({ tone, state }) => badge(tone, state), sortKey: ({ rank }) => rank },
+  { title: "State", cell: stateBadge, sortKey: ({ rank }) => rank },
   amountColumn("Last contact", (sender) => sender.contactAgeMs, formatAge),
+  amountColumn("Last data", (sender) => sender.dataAgeMs, formatAge),
   amountColumn("Live lag", (sender) => sender.liveLagSeconds, formatDuration),
   amountColumn("Backlog age", (sender) => sender.backlogSeconds, formatDuration),
   amountColumn("Backlog", (sender) => sender.backlogBytes, formatBytes),

@@ -2,8 +2,8 @@
 import { execute, namedRows } from "../app/api.js";
 import { href } from "../app/route.js";
 import { loadProblems, toneOf } from "../problems/problems.js";
-import { SEVERITY } from "../ui/controls.js";
-import { parseUtc, toNumber } from "../ui/format.js";
+import { badge, SEVERITY } from "../ui/controls.js";
+import { parseUtc, plural, toNumber } from "../ui/format.js";
 import { compareNames } from "../ui/table.js";
 
 /**
@@ -35,6 +35,18 @@ export const STATES = [
   { name: "Online", tone: "ok" },
   { name: "Revoked", tone: "info" },
 ];
+
+/**
+ * Shows the state of the connection in its own color, and beside it the problems of an edge that is online.
+ * @param {Sender} sender
+ */
+export function stateBadge({ state, rank, tone, problems }) {
+  const own = STATES[rank]?.tone ?? tone;
+  return [
+    badge(own, state),
+    own === "ok" && problems.length > 0 && badge(tone, plural(problems.length, "problem")),
+  ];
+}
 
 /**
  * Returns the senders, those with problems first, and the problems.

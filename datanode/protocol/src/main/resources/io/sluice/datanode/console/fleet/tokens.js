@@ -2,9 +2,9 @@
 import { may } from "../app/access.js";
 import { execute, selectRows } from "../app/api.js";
 import { quoteText } from "../sql/quote.js";
-import { badge, button, checkbox, field } from "../ui/controls.js";
+import { badge, button, copyButton, checkbox, field } from "../ui/controls.js";
 import { confirmAction, openForm, showMessage } from "../ui/dialog.js";
-import { h, render } from "../ui/dom.js";
+import { h } from "../ui/dom.js";
 import { formatUtc, plural } from "../ui/format.js";
 import { emptyState } from "../ui/states.js";
 import { Table } from "../ui/table.js";
@@ -90,11 +90,7 @@ export function addEdge(onCreated) {
  */
 function showCommand(token, needsName) {
   const command = h("code", {}, token.Command);
-  const copy = button("Copy", () => {
-    // Unlike the Clipboard API, this also works without HTTPS.
-    getSelection()?.selectAllChildren(command);
-    render(copy, document.execCommand("copy") ? "Copied" : "Press Ctrl+C");
-  });
+  const copy = copyButton("Copy", command);
   showMessage(
     "Run this command on the edge",
     h("div", { class: "snippet command" }, command, copy),

@@ -5,7 +5,7 @@ import { href } from "../app/route.js";
 import { liveView, showRows, timeColumn } from "../fleet/view.js";
 import { quoteText } from "../sql/quote.js";
 import { snippet } from "../sql/snippet.js";
-import { badge, button, field, pageHeader } from "../ui/controls.js";
+import { badge, button, dropDown, field, pageHeader } from "../ui/controls.js";
 import { openForm } from "../ui/dialog.js";
 import { h } from "../ui/dom.js";
 import { formatUtc } from "../ui/format.js";
@@ -62,7 +62,7 @@ export function problemsPage(_parameters, signal) {
   function content([problems, webhooks]) {
     return [
       problems.length > 0
-        ? h("section", { class: "card" }, table.view(problems))
+        ? h("section", { class: "card problems" }, table.view(problems))
         : emptyState("ok", "No problems", "Nothing is wrong in this cluster or at its edges."),
       webhooks.length === 0 &&
         may("MAINTAIN") &&
@@ -96,11 +96,7 @@ function subject({ Kind, Subject, ClusterId }) {
  * @param {() => Promise<void>} onSilenced
  */
 function silence({ Code, Subject, ClusterId }, onSilenced) {
-  const expires = h(
-    "select",
-    { name: "expires" },
-    Object.entries(DURATIONS).map(([value, text]) => h("option", { value }, text)),
-  );
+  const expires = dropDown(DURATIONS, { name: "expires" });
   const scope = `subject=${quoteText(ClusterId ?? Subject ?? "")}, code=${quoteText(Code ?? "")}`;
   openForm({
     title: `Silence ${Code} of ${Subject}`,

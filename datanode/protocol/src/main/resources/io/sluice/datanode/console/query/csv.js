@@ -46,9 +46,20 @@ function toCsv({ columns, rows }) {
  * @param {string} name of the file, without its extension
  */
 export function downloadCsv(result, name) {
+  saveFile(
+    new Blob([toCsv(result)], { type: "text/csv;charset=utf-8" }),
+    result.truncated ? `${name}-first-${result.rows.length}-rows.csv` : `${name}.csv`,
+  );
+}
+
+/**
+ * @param {Blob} content
+ * @param {string} name
+ */
+export function saveFile(content, name) {
   const link = document.createElement("a");
-  link.href = URL.createObjectURL(new Blob([toCsv(result)], { type: "text/csv;charset=utf-8" }));
-  link.download = result.truncated ? `${name}-first-${result.rows.length}-rows.csv` : `${name}.csv`;
+  link.href = URL.createObjectURL(content);
+  link.download = name;
   link.click();
   URL.revokeObjectURL(link.href);
 }

@@ -21,6 +21,11 @@ function ticksPerMs() {
   return 10n ** BigInt(DIGITS_BELOW_MS[precision]);
 }
 
+/** Returns the length of one timestamp in milliseconds. */
+export function tickMs() {
+  return 1 / 10 ** DIGITS_BELOW_MS[precision];
+}
+
 /**
  * Returns the whole milliseconds of a timestamp, and the digits that follow them.
  * @param {string} timestamp
@@ -50,14 +55,6 @@ export function fromMs(ms) {
     return TIMESTAMP_MAX;
   }
   return ticks < -TIMESTAMP_MAX ? -TIMESTAMP_MAX : ticks;
-}
-
-/**
- * Returns a duration as a statement takes it.
- * @param {bigint} ticks
- */
-export function durationText(ticks) {
-  return `${ticks}${precision}`;
 }
 
 /**

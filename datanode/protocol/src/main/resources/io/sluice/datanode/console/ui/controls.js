@@ -67,6 +67,33 @@ export function segments(label, choices, chosen, onChoose) {
 }
 
 /**
+ * A drop-down list.
+ * @param {Record<string, string>} choices the text of each value
+ * @param {import("./dom.js").Attributes} attributes
+ */
+export function dropDown(choices, attributes) {
+  return h(
+    "select",
+    attributes,
+    Object.entries(choices).map(([value, text]) => h("option", { value }, text)),
+  );
+}
+
+/**
+ * A button that copies the text of an element.
+ * @param {string} text
+ * @param {HTMLElement} source
+ */
+export function copyButton(text, source) {
+  const copy = button(text, () => {
+    // Unlike the Clipboard API, this also works without HTTPS.
+    getSelection()?.selectAllChildren(source);
+    copy.textContent = document.execCommand("copy") ? "Copied" : "Press Ctrl+C";
+  });
+  return copy;
+}
+
+/**
  * @param {string} label
  * @param {HTMLElement} input
  * @param {string} [hint]

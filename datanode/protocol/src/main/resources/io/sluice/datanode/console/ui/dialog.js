@@ -36,7 +36,7 @@ function openDialog(title, ...content) {
  * @param {...Content} content
  */
 export function showMessage(title, ...content) {
-  openDialog(title, h("div", { class: "stack" }, ...content));
+  return openDialog(title, h("div", { class: "stack" }, ...content));
 }
 
 /**

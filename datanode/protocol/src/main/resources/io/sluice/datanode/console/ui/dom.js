@@ -7,7 +7,7 @@
  */
 
 /** The event handlers that {@link render} carries over to the elements that it keeps. */
-const HANDLERS = ["onclick", "onfocus"];
+const HANDLERS = ["onclick", "onfocus", "onmouseenter"];
 
 /**
  * Creates an element. A function becomes an event handler; false, null and undefined omit the attribute.

@@ -27,6 +27,7 @@ const PATHS = {
   start: "M4.5 2.75v10.5L13 8z",
   stop: "M5.5 3v10M10.5 3v10",
   download: "M8 2v8.5M4.5 7L8 10.5L11.5 7M2.5 13.5h11",
+  saved: "M4 2h8v12l-4-3l-4 3z",
   refresh: "M13.5 8a5.5 5.5 0 1 1-1.8-4.07M12.5 1.5v3h-3",
 };
 

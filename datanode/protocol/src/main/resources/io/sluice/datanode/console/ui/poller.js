@@ -26,9 +26,11 @@ export class Poller {
   /** When the value was loaded, in milliseconds since 1970. */
   loadedAt = 0;
 
+  /** The pause between two requests. A change applies after the current one. */
+  intervalMs;
+
   #load;
   #onChange;
-  #intervalMs;
   #signal;
   #request = new AbortController();
   #timer = 0;
@@ -43,7 +45,7 @@ export class Poller {
   constructor(load, onChange, intervalMs, signal) {
     this.#load = load;
     this.#onChange = onChange;
-    this.#intervalMs = intervalMs;
+    this.intervalMs = intervalMs;
     this.#signal = signal;
     document.addEventListener("visibilitychange", () => document.hidden || this.refresh(), {
       signal,
@@ -67,7 +69,7 @@ export class Poller {
     if (obsolete.aborted) {
       return;
     }
-    let pauseMs = document.hidden ? HIDDEN_INTERVAL_MS : this.#intervalMs;
+    let pauseMs = Math.max(document.hidden ? HIDDEN_INTERVAL_MS : 0, this.intervalMs);
     if (outcome.status === "fulfilled") {
       this.value = outcome.value;
       this.error = undefined;

@@ -1,0 +1,130 @@
+/** @file Lists the gaps of a chart, and explains each from the series that record them. */
+import { ifForbidden } from "../app/api.js";
+import { splitPath } from "../sql/quote.js";
+import { toMs } from "../sql/timestamps.js";
+import { swatch } from "../ui/colors.js";
+import { button } from "../ui/controls.js";
+import { showMessage } from "../ui/dialog.js";
+import { h, render } from "../ui/dom.js";
+import { formatDuration, formatElapsed, formatSecond, plural } from "../ui/format.js";
+import { messageOf } from "../ui/states.js";
+import { loadLastPoints } from "./catalog.js";
+import { shortName } from "./lines.js";
+
+/**
+ * @typedef {import("./lines.js").Line} Line
+ * @typedef {import("./trends.js").Gap} Gap
+ */
+
+const LISTED_MAX = 20;
+
+/** @type {Record<number, string>} */
+const QUALITIES = {
+  0: "The source reported bad quality",
+  500: "The source reported that the value is stale, or that values were lost,",
+};
+
+/** @param {number} ms */
+function lengthText(ms) {
+  return ms < 1000 ? formatElapsed(ms) : formatDuration(ms / 1000);
+}
+
+/**
+ * @param {Line[]} lines
+ * @param {string} hold
+ * @param {(interval: import("../ui/chart.js").Interval) => void} onZoom
+ */
+export function showGaps(lines, hold, onZoom) {
+  const all = lines.flatMap((line) => line.trend.gaps.map((gap) => ({ line, gap })));
+  const listed = all
+    .toSorted((a, b) => b.gap.ms - a.gap.ms)
+    .slice(0, LISTED_MAX)
+    .map((one) => ({ ...one, cause: h("p", { class: "muted" }, "…") }));
+  const closed = new AbortController();
+  const dialog = showMessage(
+    all.length > LISTED_MAX ? `The longest ${LISTED_MAX} of ${plural(all.length, "gap")}` : "Gaps",
+    listed.map(({ line, gap, cause }) => {
+      const [from, to] = [gap.from, gap.to].map((time) => formatSecond(Math.floor(time)));
+      const margin = gap.exact ? (gap.to - gap.from) / 2 : 0;
+      return h(
+        "div",
+        { class: "listed" },
+        h(
+          "div",
+          { class: "grow" },
+          h("strong", {}, swatch(line.color), ` ${shortName(line.series.path)}`),
+          h(
+            "p",
+            {},
+            `${lengthText(gap.ms)}, ${gap.exact ? `from ${from} to` : `between ${from} and`} ${to}`,
+          ),
+          cause,
+        ),
+        button("Zoom", () => {
+          dialog.close();
+          onZoom({ from: gap.from - margin, to: gap.to + margin });
+        }),
+      );
+    }),
+  );
+  dialog.addEventListener("close", () => closed.abort());
+  for (const { line, gap, cause } of listed) {
+    void explain(line, gap, hold, closed.signal)
+      .catch(messageOf)
+      .then((text) => render(cause, text));
+  }
+}
+
+/**
+ * @param {Line} line
+ * @param {Gap} gap
+ * @param {string} hold
+ * @param {AbortSignal} signal
+ */
+async function explain({ series: { path }, trend }, gap, hold, signal) {
+  if (!gap.exact) {
+    return "Zoom in to see when and why.";
+  }
+  const nodes = splitPath(path);
+  const quality = path.endsWith("`") ? `${path.slice(0, -1)}@quality\`` : `${path}@quality`;
+  const above = (/** @type {string} */ name) =>
+    nodes.slice(2).map((_node, i) => [...nodes.slice(0, -1 - i), name].join("."));
+  /** @type {(paths: string[], untilMs?: number) => Promise<import("./catalog.js").LastPoint[]>} */
+  const latest = async (paths, untilMs) => {
+    const found = await Promise.all(
+      paths.map((one) => loadLastPoints([one], signal, untilMs).catch(ifForbidden(null))),
+    );
+    return found.flatMap((last) => [...(last?.points.values() ?? [])]);
+  };
+  const start = Math.floor(gap.from);
+  const [[value], [mark], online, [sequence]] = await Promise.all([
+    latest([path], start),
+    latest([quality], start),
+    latest(above("@online"), start),
+    latest(trend.collected ? above("@sequence") : []),
+  ]);
+  const at = (/** @type {{time: string}} */ { time }) => formatSecond(Math.floor(toMs(time)));
+  const offline = online.find((point) => point.value === "false");
+  if (offline) {
+    return `The source went offline at ${at(offline)}, or its collector lost the connection.`;
+  }
+  if (
+    mark &&
+    QUALITIES[Number(mark.value)] &&
+    BigInt(mark.time) >= BigInt(value?.time ?? mark.time)
+  ) {
+    return `${QUALITIES[Number(mark.value)]} at ${at(mark)}.`;
+  }
+  if (!value) {
+    return "The series has no earlier value. It began later, or its older points were deleted or have expired.";
+  }
+  if (sequence && toMs(sequence.time) <= gap.from) {
+    return `The collector's data is complete only until ${at(sequence)}. If its edge is offline or behind, the rest arrives later.`;
+  }
+  if (hold === "auto" && trend.intervalMs > 0) {
+    return `The last reading before it is from ${at(value)}, although the series usually has one every ${lengthText(trend.intervalMs)}. Nothing has recorded a cause. If the source sends only changes, choose "Hold until next value".`;
+  }
+  return hold === "auto" || hold === "true"
+    ? "The source has recorded this gap in a series that you may not read."
+    : `The last value before it is from ${at(value)}, and this view holds a value for at most ${hold}.`;
+}

@@ -1,0 +1,146 @@
+/** @file Loads the lines of a chart, and finds their gaps. */
+import { call } from "../app/api.js";
+import { plotValue } from "../query/values.js";
+import { tickMs } from "../sql/timestamps.js";
+
+/** @typedef {import("../ui/chart.js").Interval} Interval */
+
+/**
+ * A stretch of a line. Its times are positions in the chart, and `to` is excluded. Values are also kept as text,
+ * for the precision of 64-bit integers.
+ * @typedef {object} Span
+ * @property {number} from
+ * @property {number} to
+ * @property {string} firstTimestamp
+ * @property {string} lastTimestamp
+ * @property {string} min
+ * @property {string} max
+ * @property {number | null} low null if no value in it is a finite number
+ * @property {number | null} high
+ * @property {number | null} level the value at its end
+ * @property {number} unknownMs
+ * @property {boolean} continues whether it directly follows the previous span, and both are completely known
+ */
+
+/**
+ * A time in which a value is unknown, or which contains `ms` of such time.
+ * @typedef {{from: number, to: number, ms: number, exact: boolean}} Gap
+ */
+
+/**
+ * @typedef {object} Trend
+ * @property {string} type
+ * @property {number} intervalMs the usual time between two readings, or 0 if values are sent on change
+ * @property {boolean} collected whether a collector says how far the series is known
+ * @property {number | null} points null for states
+ * @property {string | null} refusal why the line is missing
+ * @property {Span[]} spans
+ * @property {Gap[]} gaps
+ */
+
+/** The newest values are always under way, which is no gap. */
+const USUAL_DELAY_MS = 30_000;
+
+/** Positions are rounded to about 250 ns. */
+const ROUNDING_MS = 0.001;
+
+/**
+ * Returns the lines of those series that exist.
+ * @param {string[]} paths
+ * @param {object} options
+ * @param {Interval} options.interval both ends are included
+ * @param {number} options.shiftMs how much earlier the values are than their positions
+ * @param {number} options.windows
+ * @param {string} options.hold
+ * @param {number} options.now
+ * @param {AbortSignal} signal
+ * @returns {Promise<Map<string, Trend>>}
+ */
+export async function loadTrends(paths, { interval, shiftMs, windows, hold, now }, signal) {
+  if (paths.length === 0) {
+    return new Map();
+  }
+  const [from, to] = [interval.from - shiftMs, interval.to - shiftMs];
+  const answer = await call("trends", { body: { series: paths, from, to, windows, hold }, signal });
+  return new Map(
+    Object.entries(answer.series).map(([path, trend]) => {
+      const spans = toSpans(trend.spans, shiftMs);
+      const gaps = trend.refusal ? [] : findGaps(spans, interval, now + shiftMs);
+      return [path, { ...trend, intervalMs: Number(trend.interval) * tickMs(), spans, gaps }];
+    }),
+  );
+}
+
+/**
+ * @param {[string, string, string, string, string, number][]} rows
+ * @param {number} shiftMs
+ */
+function toSpans(rows, shiftMs) {
+  const tick = tickMs();
+  /** @type {Span[]} */
+  const spans = [];
+  for (const [firstTimestamp, lastTimestamp, min, max, end, unknown] of rows) {
+    const previous = spans.at(-1);
+    const from = Number(firstTimestamp) * tick + shiftMs;
+    const finite = [min, max, end].map(plotValue).filter((value) => value !== null);
+    spans.push({
+      from,
+      to: (Number(lastTimestamp) + 1) * tick + shiftMs,
+      firstTimestamp,
+      lastTimestamp,
+      min,
+      max,
+      low: finite.length > 0 ? Math.min(...finite) : null,
+      high: finite.length > 0 ? Math.max(...finite) : null,
+      level: plotValue(end),
+      unknownMs: unknown * tick,
+      continues: previous?.unknownMs === 0 && unknown === 0 && from - previous.to < ROUNDING_MS,
+    });
+  }
+  return spans;
+}
+
+/**
+ * @param {Span[]} spans
+ * @param {Interval} interval
+ * @param {number} now
+ */
+function findGaps(spans, interval, now) {
+  const end = Math.min(interval.to, now);
+  /** @type {Gap[]} */
+  const gaps = [];
+  /** @type {(from: number, to: number, ms: number) => void} */
+  const add = (from, to, ms) => {
+    const previous = gaps.at(-1);
+    const exact = ms > to - from - ROUNDING_MS;
+    if (from >= end || ms < Math.min(ROUNDING_MS, tickMs())) {
+      return;
+    }
+    if (previous?.exact && exact && from - previous.to < ROUNDING_MS) {
+      Object.assign(previous, { to, ms: to - previous.from });
+    } else {
+      gaps.push({ from, to, ms, exact });
+    }
+  };
+  let covered = interval.from;
+  for (const { from, to, unknownMs } of spans) {
+    if (from - covered >= ROUNDING_MS) {
+      add(covered, Math.min(from, end), Math.min(from, end) - covered);
+    }
+    add(from, to, unknownMs);
+    covered = to;
+  }
+  add(covered, end, end - covered);
+  return gaps.filter(({ from, to }) => to < now || now - from > USUAL_DELAY_MS);
+}
+
+/**
+ * Returns those of some ascending stretches that touch a range of positions.
+ * @template {{from: number, to: number}} T
+ * @param {T[]} stretches
+ * @param {number} from
+ * @param {number} to
+ */
+export function touching(stretches, from, to) {
+  return stretches.filter((stretch) => stretch.to > from && stretch.from <= to);
+}
