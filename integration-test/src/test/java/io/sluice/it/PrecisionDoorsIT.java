@@ -22,6 +22,8 @@ import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
@@ -290,7 +292,7 @@ class PrecisionDoorsIT {
             .collect(Collectors.joining(",", "INSERT INTO root.p.wave(time, v) VALUES ", "")));
     String exact = ".*:20\\.1\\d{3}56789";
     try (Browser browser = new Browser(CLUSTERS.folder())) {
-      browser.open(url + "/console/#/explore?series=root.p.wave.v");
+      browser.open(url + "/console/#/explore?series=root.p.wave.v&view=wave");
       browser.type("[name=user]", "root", Keys.TAB, "root", Keys.ENTER);
       browser.awaitText(".series-panel footer", "100 points");
       browser.hover(".u-over");
@@ -298,7 +300,13 @@ class PrecisionDoorsIT {
       browser.press("Download");
       browser.choose("[name=every]", "Reading");
       browser.press("Download CSV");
-      Path file = CLUSTERS.folder().resolve("series.csv");
+      Path file =
+          CLUSTERS
+              .folder()
+              .resolve(
+                  "wave "
+                      + LocalDate.ofInstant(Instant.ofEpochSecond(0, TIME), ZoneId.systemDefault())
+                      + ".csv");
       Browser.eventually(
           () -> assertThat(file).content(UTF_8).hasLineCount(101).contains(":20.123456789,"));
 

@@ -70,9 +70,8 @@ class ConsoleSteps {
   }
 
   /** Downloads the table of the Explore page with a row for each of some windows. */
-  List<String> download(String every) throws IOException {
-    Path file = directory.resolve("series.csv");
-    Files.deleteIfExists(file);
+  List<String> download(String every, String name) throws IOException {
+    Path file = directory.resolve(name);
     browser.press("Download");
     browser.choose("[name=every]", every);
     browser.press("Download CSV");

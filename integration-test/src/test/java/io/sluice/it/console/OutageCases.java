@@ -33,6 +33,13 @@ abstract class OutageCases extends ConsoleSteps {
     browser.type("[type=search]", "SITE1098");
     browser.awaitText("tbody tr", "site1098");
     assertThat(browser.count("tbody tr")).isOne();
+
+    long nowMs = System.currentTimeMillis();
+    open(
+        fleet.cloud(),
+        "explore?series=root.site01.plant.oven.power&range=" + (nowMs - 600_000) + "_" + nowMs);
+    browser.click(".series-panel footer button");
+    browser.awaitText("dialog", "Its edge was out of contact since");
   }
 
   @Test

@@ -104,7 +104,10 @@ abstract class TrendCases extends ConsoleSteps {
         fleet.cloud(), "explore?series=root.mill3.kiln.Heat&series=root.mill3.kiln.target" + RANGE);
     browser.awaitText(".series-panel footer", "181 points");
 
-    assertThat(download("Hour").stream().skip(1).map(row -> row.replaceFirst(",-?\\d+,", " ")))
+    assertThat(
+            download("Hour", "mill3.kiln.Heat 2026-02-10.csv").stream()
+                .skip(1)
+                .map(row -> row.replaceFirst(",-?\\d+,", " ")))
         .containsExactly(
             "2026-02-10 08:00:00.000 30.5,10.0",
             "2026-02-10 09:00:00.000 ,10.0",
@@ -156,5 +159,30 @@ abstract class TrendCases extends ConsoleSteps {
     browser.press("Delete");
     browser.click("dialog .danger");
     browser.awaitText("dialog", "No saved views");
+  }
+
+  @Test
+  void anInfinityHidesNoSpikeAndANewSiteIsNoGap() throws Exception {
+    StringJoiner rows =
+        new StringJoiner(",", "INSERT INTO root.odd1.tank(time, level) VALUES ", "");
+    for (int second = 0; second < 14_400; second++) {
+      String value = second == 7_200 ? "'Infinity'" : second == 7_201 ? "500" : "1";
+      rows.add("(" + (START_MS + 1_000L * second) + "," + value + ")");
+    }
+    run(
+        fleet.cloud(),
+        "CREATE TIMESERIES root.odd1.tank.level DOUBLE ATTRIBUTES(unit='m')",
+        rows.toString(),
+        "INSERT INTO root.odd2.tank(time, level) VALUES (%d, 1)"
+            .formatted(START_MS + 200 * MINUTE_MS));
+
+    open(fleet.cloud(), "explore?overlay=1&series=root.*.tank.level" + RANGE);
+    browser.awaitText(".series-panel footer", "14,401 points");
+
+    assertThat(browser.text(".series-panel")).doesNotContain("gap");
+    assertThat(browser.count(".u-axis")).isEqualTo(2);
+    assertThat(paintedColumns(0.02, 0.3))
+        .singleElement()
+        .satisfies(at -> assertThat(at).isCloseTo(0.5, within(0.005)));
   }
 }

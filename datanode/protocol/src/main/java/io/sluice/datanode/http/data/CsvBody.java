@@ -7,6 +7,7 @@ import io.sluice.datanode.http.ColumnText;
 import io.sluice.datanode.http.HttpException;
 import io.sluice.datanode.http.Request;
 import io.sluice.datanode.result.ResultColumn;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -23,6 +24,9 @@ import org.apache.tsfile.read.common.block.TsBlock;
  */
 final class CsvBody {
   private static final int PART_CHARS = 32 << 10;
+
+  /** A smaller part is extended, because a row of the wide layout can grow cell by cell. */
+  private static final int PART_BYTES_MIN = 2 << 10;
 
   /** The heap for an array and its entries in a section and the response, besides its content. */
   private static final int PART_OVERHEAD_BYTES = 192;
@@ -91,10 +95,16 @@ final class CsvBody {
     if (!text.isEmpty()) {
       byte[] part = text.toString().getBytes(UTF_8);
       text.setLength(0);
-      usedBytes += part.length + PART_OVERHEAD_BYTES;
+      List<byte[]> parts = sections.computeIfAbsent(section, first -> new ArrayList<>(1));
+      boolean extend = !parts.isEmpty() && parts.get(parts.size() - 1).length < PART_BYTES_MIN;
+      usedBytes += part.length + (extend ? 0 : PART_OVERHEAD_BYTES);
       reserve(usedBytes);
-      sections.computeIfAbsent(section, first -> new ArrayList<>(1)).add(part);
+      parts.add(extend ? concat(parts.remove(parts.size() - 1), part) : part);
     }
+  }
+
+  private static byte[] concat(byte[] first, byte[] second) {
+    return ByteBuffer.allocate(first.length + second.length).put(first).put(second).array();
   }
 
   /** Returns a value of a result or null, after reserving the memory to add it. */

@@ -15,7 +15,6 @@ import io.sluice.datanode.http.Request;
 import io.sluice.datanode.http.Response;
 import io.sluice.datanode.http.Route;
 import io.sluice.datanode.http.SeriesQueries;
-import io.sluice.sql.statement.Hold;
 import io.sluice.storage.point.SeriesInfo;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -84,14 +83,16 @@ public final class DataLinks {
     var body = new CsvBody(request, format.separator());
     var resolver = new LinkSeries(link, request.responseBytesMax(), queries);
     List<SeriesInfo> series = resolver.resolve();
-    Function<SeriesInfo, Hold> holds = link.holding().resolve(series, link.times(), queries);
+    Function<SeriesInfo, Holding.Rule> rules =
+        link.holding().resolve(series, link.times(), queries);
     switch (link.table()) {
       case SERIES -> new SeriesTable(format, body).write(series);
       case LATEST -> new PointTable(queries, link.times(), format, body).writeLatest(series);
       case READINGS ->
-          new PointTable(queries, link.times(), format, body).writeReadings(series, holds);
+          new PointTable(queries, link.times(), format, body).writeReadings(series, rules);
       case WINDOWS -> {
-        new WindowTable(queries, link.windowing(), format, body).write(series, holds);
+        new WindowTable(queries, link.windowing(), format, body)
+            .write(series, rules.andThen(Holding.Rule::hold));
         resolver.requireSameTypes(series);
       }
     }

@@ -23,12 +23,19 @@ record Holding(Hold hold, boolean automatic) {
   /** Each series costs three samples. */
   private static final int AUTOMATIC_SERIES_MAX = 1_000;
 
-  /** Returns the clause for each series, which is null if it is not held. */
-  Function<SeriesInfo, Hold> resolve(
+  /**
+   * How one series is read.
+   *
+   * @param hold null if it is not held
+   * @param unheld the time with points that the clause omits, and that a list of readings must add
+   */
+  record Rule(Hold hold, TimeRange unheld) {}
+
+  Function<SeriesInfo, Rule> resolve(
       List<SeriesInfo> series, TimeRange times, SeriesQueries queries)
       throws HttpException, StatusException {
     if (!automatic) {
-      return one -> hold;
+      return one -> new Rule(hold, TimeRange.NONE);
     }
     if (series.size() > AUTOMATIC_SERIES_MAX) {
       throw HttpException.badRequest(
@@ -45,8 +52,10 @@ record Holding(Hold hold, boolean automatic) {
     return one -> {
       Reporting reporting = byPath.get(one.key().path());
       return reporting.hasEqualReadings()
-          ? null
-          : new Hold(reporting.ticksMax(precision), hold.now());
+          ? new Rule(null, TimeRange.NONE)
+          : new Rule(
+              reporting.hold(reporting.ticksMax(precision), hold.now()),
+              reporting.beyondHorizon(times));
     };
   }
 }

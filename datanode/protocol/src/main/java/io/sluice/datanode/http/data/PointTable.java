@@ -47,25 +47,34 @@ record PointTable(SeriesQueries queries, TimeRange times, CellFormat format, Csv
   }
 
   /** Writes all points. If values are held, a row without a value begins an unknown time. */
-  void writeReadings(List<SeriesInfo> series, Function<SeriesInfo, Hold> holds)
+  void writeReadings(List<SeriesInfo> series, Function<SeriesInfo, Holding.Rule> rules)
       throws StatusException {
     writeHeader();
     // A held series would repeat its value at the points of the others.
     ToIntFunction<Hold> size = hold -> hold == null ? Batch.MERGED_SERIES_MAX : 1;
+    Function<SeriesInfo, Hold> holds = rules.andThen(Holding.Rule::hold);
     for (Batch batch : Batch.split(series, holds, size, /* readsValues= */ true)) {
-      List<String> names = batch.series().stream().map(format::names).toList();
-      queries.readings(
-          batch.series(),
-          batch.hold(),
-          times,
-          Slice.ALL,
-          (columns, block) -> {
-            for (int index = 0; index < columns.size(); index++) {
-              body.useSection(batch.first() + index);
-              writeColumn(names.get(index), columns.get(index), block, batch.hold() != null);
-            }
-          });
+      writeRows(batch, batch.hold(), times);
+      TimeRange unheld = rules.apply(batch.series().get(0)).unheld();
+      if (!unheld.empty()) {
+        writeRows(batch, null, unheld);
+      }
     }
+  }
+
+  private void writeRows(Batch batch, Hold hold, TimeRange range) throws StatusException {
+    List<String> names = batch.series().stream().map(format::names).toList();
+    queries.readings(
+        batch.series(),
+        hold,
+        range,
+        Slice.ALL,
+        (columns, block) -> {
+          for (int index = 0; index < columns.size(); index++) {
+            body.useSection(batch.first() + index);
+            writeColumn(names.get(index), columns.get(index), block, hold != null);
+          }
+        });
   }
 
   private void writeColumn(String names, ResultColumn column, TsBlock block, boolean held)

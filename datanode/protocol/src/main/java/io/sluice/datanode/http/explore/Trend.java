@@ -21,7 +21,7 @@ final class Trend {
   final Reporting reporting;
   final Hold hold;
   private final Request request;
-  private final List<Span> spans = new ArrayList<>();
+  private List<Span> spans = new ArrayList<>();
 
   /** Consecutive states are combined while they last for less than this many ticks. */
   private final long stateTicksMin;
@@ -93,14 +93,21 @@ final class Trend {
         || (hasStates() && next.last() - previous.first() < stateTicksMin);
   }
 
-  /** Removes the spans, so that more exact ones can be added. */
-  void clear() {
-    spans.clear();
+  /** Removes the spans and returns them. */
+  List<Span> take() {
+    List<Span> taken = spans;
+    spans = new ArrayList<>();
+    return taken;
+  }
+
+  /** Replaces the spans with those that were taken. */
+  void restore(List<Span> taken) {
+    spans = taken;
   }
 
   /** Replaces the line with the reason why it cannot be complete. */
   void refuse(String reason) {
-    clear();
+    spans.clear();
     refusal = reason;
   }
 
@@ -109,6 +116,7 @@ final class Trend {
     json.put("type", type().name());
     json.put("interval", Long.toString(reporting.interval()));
     json.put("collected", reporting.horizon().isPresent());
+    json.put("beganEarlier", reporting.beganEarlier());
     json.put("points", hasStates() ? null : points);
     json.put("refusal", refusal);
     json.put("spans", spans.stream().map(Span::toJson).toList());

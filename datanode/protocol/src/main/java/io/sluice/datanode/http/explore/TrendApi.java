@@ -73,7 +73,7 @@ public final class TrendApi {
           .reporting(paths, resolution.times())
           .forEach(
               (path, reporting) -> {
-                var hold = new Hold(ticksMax.applyAsLong(reporting), now);
+                Hold hold = reporting.hold(ticksMax.applyAsLong(reporting), now);
                 trends.put(path, new Trend(reporting, hold, resolution.step(), request));
               });
       new TrendReader(queries, resolution).read(List.copyOf(trends.values()));

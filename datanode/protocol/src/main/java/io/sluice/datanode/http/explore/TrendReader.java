@@ -55,17 +55,6 @@ record TrendReader(SeriesQueries queries, Resolution resolution) {
     }
   }
 
-  /**
-   * Returns the time with points that HOLD omits. They have overtaken a backlog, or the clock of
-   * their source is ahead.
-   */
-  private TimeRange beyondKnown(Trend trend) {
-    return resolution
-        .times()
-        .intersect(TimeRange.after(trend.knownUntil()))
-        .intersect(new TimeRange(Long.MIN_VALUE, trend.reporting.latest().orElse(Long.MIN_VALUE)));
-  }
-
   private void refineNumbers(Trend trend) throws StatusException {
     TimeRange extent = trend.extent();
     if (!extent.empty()
@@ -73,10 +62,14 @@ record TrendReader(SeriesQueries queries, Resolution resolution) {
         && trend.points() <= 2L * resolution.windowsMax()
         && extent.last() - extent.first()
             <= queries.session().precision().ticks(EXACT_LENGTH_MAX)) {
-      trend.clear();
-      readRows(trend, trend.hold, extent, Slice.ALL);
+      // Gaps have rows too.
+      long rowsMax = 3L * resolution.windowsMax();
+      List<Span> windows = trend.take();
+      if (readRows(trend, trend.hold, extent, new Slice(rowsMax + 1, 0)) > rowsMax) {
+        trend.restore(windows);
+      }
     }
-    TimeRange beyond = beyondKnown(trend);
+    TimeRange beyond = trend.reporting.beyondHorizon(resolution.times());
     if (!beyond.empty()) {
       readWindows(List.of(trend), null, beyond);
     }
@@ -87,7 +80,8 @@ record TrendReader(SeriesQueries queries, Resolution resolution) {
     TimeRange known =
         resolution.times().intersect(new TimeRange(Long.MIN_VALUE, trend.knownUntil()));
     if (readRows(trend, trend.hold, known, slice) > pointsMax
-        || readRows(trend, null, beyondKnown(trend), slice) > pointsMax) {
+        || readRows(trend, null, trend.reporting.beyondHorizon(resolution.times()), slice)
+            > pointsMax) {
       trend.refuse(
           "The range has more than %d of its states. Choose a shorter range, or fewer such series."
               .formatted(pointsMax));
@@ -208,7 +202,8 @@ record TrendReader(SeriesQueries queries, Resolution resolution) {
   }
 
   private static void addWindow(Trend trend, boolean held, Window window) throws StatusException {
-    trend.count(window.number("count"));
+    // A held window also counts the points after the horizon.
+    trend.count(held ? window.number("count") : 0);
     String end = window.text("last_value");
     if (end == null) {
       return;

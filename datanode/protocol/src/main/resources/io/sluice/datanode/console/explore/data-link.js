@@ -21,6 +21,9 @@ import { addDays } from "./typed-range.js";
 
 const DAY_MS = 86_400_000;
 
+/** The link for all points has no end if the last of them is this close to now. */
+const GROWING_MS = 60_000;
+
 /** The lengths of windows in ascending order, by the parameter `every`. */
 export const WINDOWS = new Map([
   ["1s", { text: "Second", ms: 1000 }],
@@ -71,13 +74,14 @@ export function dataLink(
   { sources, range, interval, hold },
   { every, functions, wide, decimalComma },
 ) {
-  const [from = "", to = ""] = Object.values(wholeWindows(interval, every)).map((time) =>
-    new Date(time).toISOString(),
+  const [from = "", to = ""] = Object.values(wholeWindows(interval, every)).map(
+    (time) => new Date(time).toJSON() ?? String(time),
   );
+  const isGrowing = range === ALL && Math.abs(Date.now() - interval.to) < GROWING_MS;
   const isRelative = typeof range === "string" && range !== ALL;
   const parameters = {
     from: isRelative ? `-${range}` : from,
-    ...(!isRelative && (range !== ALL || interval.to > Date.now()) && { to }),
+    ...(!isRelative && !isGrowing && { to }),
     ...(every && { every, functions: functions.join(",") }),
     ...(every && wide && { layout: "wide" }),
     hold,

@@ -7,6 +7,7 @@ import { openForm } from "../ui/dialog.js";
 import { h, render } from "../ui/dom.js";
 import { formatSecond, plural } from "../ui/format.js";
 import { dataLink, wholeWindows, WINDOWS } from "./data-link.js";
+import { shortName } from "./lines.js";
 
 /** The dialog suggests the shortest windows that give at most this many rows. */
 const USUAL_ROWS_MAX = 10_000;
@@ -19,10 +20,13 @@ const FUNCTIONS = {
 };
 
 /**
+ * @param {string} viewName "" if the view is not saved
  * @param {import("./data-link.js").Shown} shown
  * @param {import("./trends.js").Trend[]} trends
  */
-export function openDownload(shown, trends) {
+export function openDownload(viewName, shown, trends) {
+  const name = viewName || shortName(shown.sources[0] ?? "").replace(/^\*\./, "");
+  const file = `${name} ${formatSecond(shown.interval.from).slice(0, 10)}.csv`;
   const hasNumbers = trends.some(({ type }) => isPlottable(type));
   const hasStates = trends.some(({ type }) => !isPlottable(type));
   const every = dropDown(
@@ -85,7 +89,7 @@ export function openDownload(shown, trends) {
       ),
     ),
     action: "Download CSV",
-    onSubmit: async () => saveFile(await fetchTable(link()), "series.csv"),
+    onSubmit: async () => saveFile(await fetchTable(link()), file),
   });
 }
 

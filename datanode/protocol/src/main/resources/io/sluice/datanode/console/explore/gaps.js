@@ -1,15 +1,25 @@
 /** @file Lists the gaps of a chart, and explains each from the series that record them. */
+import { may } from "../app/access.js";
 import { ifForbidden } from "../app/api.js";
-import { splitPath } from "../sql/quote.js";
+import { showRows } from "../fleet/view.js";
+import { nodeName, quoteText, splitPath } from "../sql/quote.js";
 import { toMs } from "../sql/timestamps.js";
 import { swatch } from "../ui/colors.js";
 import { button } from "../ui/controls.js";
 import { showMessage } from "../ui/dialog.js";
 import { h, render } from "../ui/dom.js";
-import { formatDuration, formatElapsed, formatSecond, plural } from "../ui/format.js";
+import {
+  formatDuration,
+  formatElapsed,
+  formatSecond,
+  formatUtc,
+  parseUtc,
+  plural,
+} from "../ui/format.js";
 import { messageOf } from "../ui/states.js";
 import { loadLastPoints } from "./catalog.js";
 import { shortName } from "./lines.js";
+import { siteOf } from "./sites.js";
 
 /**
  * @typedef {import("./lines.js").Line} Line
@@ -104,27 +114,45 @@ async function explain({ series: { path }, trend }, gap, hold, signal) {
     latest(trend.collected ? above("@sequence") : []),
   ]);
   const at = (/** @type {{time: string}} */ { time }) => formatSecond(Math.floor(toMs(time)));
+  if (!value) {
+    return "The series has no earlier value. It began later, or its older points were deleted or have expired.";
+  }
   const offline = online.find((point) => point.value === "false");
   if (offline) {
     return `The source went offline at ${at(offline)}, or its collector lost the connection.`;
   }
-  if (
-    mark &&
-    QUALITIES[Number(mark.value)] &&
-    BigInt(mark.time) >= BigInt(value?.time ?? mark.time)
-  ) {
+  if (mark && QUALITIES[Number(mark.value)] && BigInt(mark.time) >= BigInt(value.time)) {
     return `${QUALITIES[Number(mark.value)]} at ${at(mark)}.`;
-  }
-  if (!value) {
-    return "The series has no earlier value. It began later, or its older points were deleted or have expired.";
   }
   if (sequence && toMs(sequence.time) <= gap.from) {
     return `The collector's data is complete only until ${at(sequence)}. If its edge is offline or behind, the rest arrives later.`;
   }
   if (hold === "auto" && trend.intervalMs > 0) {
-    return `The last reading before it is from ${at(value)}, although the series usually has one every ${lengthText(trend.intervalMs)}. Nothing has recorded a cause. If the source sends only changes, choose "Hold until next value".`;
+    return `The last reading before it is from ${at(value)}, although the series usually has one every ${lengthText(trend.intervalMs)}. ${await edgeOutage(path, gap, signal)}`;
   }
   return hold === "auto" || hold === "true"
     ? "The source has recorded this gap in a series that you may not read."
     : `The last value before it is from ${at(value)}, and this view holds a value for at most ${hold}.`;
+}
+
+/**
+ * Says whether the edge of a series was out of contact during a gap, if the user may know that.
+ * @param {string} path
+ * @param {Gap} gap
+ * @param {AbortSignal} signal
+ */
+async function edgeOutage(path, gap, signal) {
+  const statement = `SHOW SENDER OUTAGES ${quoteText(nodeName(siteOf(path)))}`;
+  const outages = may("SHOW_PIPES") ? await showRows(statement, signal).catch(() => []) : [];
+  const outage = outages.find(
+    ({ Began, Ended }) =>
+      (parseUtc(Began) ?? 0) < gap.to && (parseUtc(Ended) ?? Infinity) > gap.from,
+  );
+  if (!outage) {
+    return 'The source has recorded no cause, so it or its edge has probably stopped. Only if it sends nothing but changes, choose "Hold until next value".';
+  }
+  const period = outage.Ended
+    ? `from ${formatUtc(outage.Began)} to ${formatUtc(outage.Ended)}`
+    : `since ${formatUtc(outage.Began)}`;
+  return `Its edge was out of contact ${period}. Readings that the edge has stored meanwhile arrive with its backlog, and the Fleet page shows how much is left.`;
 }

@@ -1,4 +1,5 @@
 /** @file The explore page: the tree of series, and live charts of the selected ones. */
+import { NO_PERMISSION } from "../app/api.js";
 import { followHistory } from "../app/route.js";
 import { splitPath } from "../sql/quote.js";
 import { button } from "../ui/controls.js";
@@ -75,7 +76,13 @@ export function explorePage(parameters, signal) {
   async function load(request) {
     const result = await loadView(view, selection, stack.clientWidth, request);
     const pixelMs = (result.interval.to - result.interval.from) / 1000;
-    charts.intervalMs = Math.min(INTERVAL_MS_MAX, Math.max(INTERVAL_MS_MIN, pixelMs));
+    const mayRecover = selection.series.some(
+      ({ failure }) => failure && failure.code !== NO_PERMISSION,
+    );
+    charts.intervalMs = Math.min(
+      INTERVAL_MS_MAX,
+      Math.max(INTERVAL_MS_MIN, mayRecover ? 0 : pixelMs),
+    );
     return result;
   }
 
@@ -128,7 +135,7 @@ export function explorePage(parameters, signal) {
   function download() {
     if (charts.value) {
       const sources = [...new Set(selection.readable.map(({ source }) => source))];
-      openDownload({ ...charts.value, sources }, [...charts.value.trends.values()]);
+      openDownload(view.name, { ...charts.value, sources }, [...charts.value.trends.values()]);
     }
   }
 
@@ -166,7 +173,10 @@ export function explorePage(parameters, signal) {
       isEmpty ? nothingSelected() : pollerState(charts),
       !isEmpty &&
         selection.isCut &&
-        notice("info", `Only the first ${SERIES_MAX} series are drawn. A download has all sites.`),
+        notice(
+          "info",
+          `A view can draw ${SERIES_MAX} series, so some sites are missing. A download has all sites.`,
+        ),
     );
   }
 

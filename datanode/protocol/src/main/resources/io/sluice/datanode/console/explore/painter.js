@@ -87,6 +87,7 @@ export class Painter {
     for (const span of line.trend.spans.toSorted((a, b) => b.to - b.from - (a.to - a.from))) {
       const [left, length] = [x(span.from), Math.max(1, x(span.to) - x(span.from))];
       Object.assign(context, this.#bandStyle(line, span, muted));
+      context.globalAlpha *= line.earlier ? 0.5 : 1;
       context.fillRect(left, top, length, height);
       const fits = height >= 12 && length > 24 && context.measureText(span.min).width + 10 < length;
       if (fits && span.min === span.max) {
@@ -207,7 +208,9 @@ function paintSteps(context, geometry, line, thickness) {
       if (before !== null) {
         level(left, change - half, before);
       }
-      const [top, bottom] = [y(Math.max(high, before ?? high)), y(Math.min(low, before ?? low))];
+      // An infinity hides the finite extreme of its span, so the bar reaches the edge.
+      const top = y(span.max === "Infinity" ? Infinity : Math.max(high, before ?? high));
+      const bottom = y(span.min === "-Infinity" ? -Infinity : Math.min(low, before ?? low));
       // A single point gets a larger mark.
       const reach = before === null && bottom - top < 1 && right - left < 2 ? thickness : half;
       context.fillRect(change - reach, top - reach, 2 * reach, bottom - top + 2 * reach);

@@ -19,6 +19,9 @@ import { ALL_SITES, siteOf } from "./sites.js";
 
 export const SERIES_MAX = 64;
 
+/** After this time, new sites and changed units are looked up. */
+const DETAILS_AGE_MS_MAX = 60_000;
+
 /** A value is old from this age on. */
 const OLD_MS = 120_000;
 
@@ -45,6 +48,7 @@ export class Selection {
 
   /** @type {Map<string, import("./catalog.js").Details[]>} */
   #bySource = new Map();
+  #forgottenAt = Date.now();
 
   /** The series that have points which the user may read. */
   get readable() {
@@ -72,7 +76,7 @@ export class Selection {
         ? this.series.filter((series) => series.source === one).map((series) => series.path)
         : [one],
     );
-    return expanded.filter((one) => one !== path);
+    return expanded.filter((one) => one !== path && one !== source);
   }
 
   /**
@@ -81,11 +85,20 @@ export class Selection {
    * @param {AbortSignal} signal
    */
   async load(sources, signal) {
+    if (Date.now() - this.#forgottenAt > DETAILS_AGE_MS_MAX) {
+      this.#bySource.clear();
+      this.#forgottenAt = Date.now();
+    }
     const found = await Promise.all(sources.map((source) => this.#resolve(source, signal)));
     const all = [...Map.groupBy(found.flat(), ({ path }) => path).values()].flatMap((same) =>
       same.slice(0, 1),
     );
-    const series = this.#colored(all.slice(0, SERIES_MAX));
+    // Beyond the limit, each pattern loses its last sites, so that every tag remains.
+    const position = new Map(found.flatMap((own) => own.map((one, i) => [one, i])));
+    const kept = all
+      .toSorted((a, b) => (position.get(a) ?? 0) - (position.get(b) ?? 0))
+      .slice(0, SERIES_MAX);
+    const series = this.#colored(all.filter((one) => kept.includes(one)));
     const now = series.length > 0 ? await loadLast(series, signal) : undefined;
     signal.throwIfAborted();
     this.series = series;
@@ -105,9 +118,9 @@ export class Selection {
       this.#bySource.set(source, found);
     }
     const details =
-      siteOf(source) === ALL_SITES && found.length > 0
+      found.length > 0
         ? found.toSorted((a, b) => compareNames(a.path, b.path))
-        : [{ unit: "", description: "", ...found[0], path: source }];
+        : [{ path: source, unit: "", description: "" }];
     return details.map((one) => ({ ...one, source }));
   }
 

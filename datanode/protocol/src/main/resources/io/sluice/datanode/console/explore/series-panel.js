@@ -18,6 +18,9 @@ import { TrendChart } from "./trend-chart.js";
  * @typedef {import("./lines.js").Loaded} Loaded
  */
 
+/** A longer legend must be scrolled, so it begins with the series that have gaps. */
+const LEGEND_VISIBLE = 10;
+
 export class SeriesPanel {
   element;
 
@@ -64,8 +67,16 @@ export class SeriesPanel {
     const lines = toLines(all, loaded);
     const present = lines.filter(({ earlier }) => !earlier);
     const [only] = all.length === 1 ? all : [];
+    const isBlank =
+      present.length > 0 && present.every(({ trend }) => !trend.spans.length && !trend.refusal);
+    const hasGaps = (/** @type {Line} */ { trend }) => Number(trend.gaps.length > 0);
+    const listed =
+      present.length > LEGEND_VISIBLE
+        ? present.toSorted((a, b) => hasGaps(b) - hasGaps(a))
+        : present;
     this.element.ariaLabel = this.#chart.element.ariaLabel = only?.path ?? "Overlay";
     this.element.classList.toggle("undrawn", lines.length === 0);
+    this.element.classList.toggle("compared", loaded.earlier !== "");
     this.element.classList.toggle("band", lines.length <= 2 && lines.every(({ isBand }) => isBand));
     render(this.#header, only ? this.#seriesHeader(only, loaded.now) : overlayHeader(all));
     render(
@@ -74,11 +85,12 @@ export class SeriesPanel {
       !only?.failure &&
         lines.length === 0 &&
         h("p", { class: "muted" }, "This series does not exist, or has no points."),
+      isBlank && h("p", { class: "muted" }, "No value is known in this time range."),
       lines.map(
         ({ label, trend }) => trend.refusal && notice("warn", `${label}: ${trend.refusal}`),
       ),
     );
-    render(this.#legend, !only && present.map((line) => this.#legendEntry(line, loaded.now)));
+    render(this.#legend, !only && listed.map((line) => this.#legendEntry(line, loaded.now)));
     render(this.#footer, lines.length > 0 && this.#summary(present, loaded));
     this.#frame.hidden = lines.length === 0;
     this.#chart.draw(lines, loaded.interval, loaded.now);
@@ -102,6 +114,7 @@ export class SeriesPanel {
         "span",
         { class: "last", title: last && `${last.value} at ${formatTimestamp(last.time)}` },
         last && [
+          h("span", { class: "muted" }, "Latest"),
           h("strong", { class: "truncate" }, valueText(last.type, unit, last.value, last.value)),
           h("span", { class: "muted" }, formatAge(now - toMs(last.time))),
         ],

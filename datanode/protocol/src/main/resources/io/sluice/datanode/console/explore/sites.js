@@ -7,6 +7,7 @@ import { loadDetails } from "./catalog.js";
 export const ALL_SITES = "*";
 
 const SITES_MAX = 2000;
+const AGE_MS_MAX = 60_000;
 
 /** @param {string} path */
 export function siteOf(path) {
@@ -30,14 +31,17 @@ export function pathAt(site, tag) {
 export class Sites {
   /** @type {Map<string, string[]>} */
   #byTag = new Map();
+  #reloadedAt = Date.now();
 
   /**
    * @param {string[]} paths
    * @param {AbortSignal} signal
    */
   async load(paths, signal) {
+    const isOutdated = Date.now() - this.#reloadedAt > AGE_MS_MAX;
+    this.#reloadedAt = isOutdated ? Date.now() : this.#reloadedAt;
     for (const tag of new Set(paths.map(tagOf))) {
-      if (tag && !this.#byTag.has(tag)) {
+      if (tag && (isOutdated || !this.#byTag.has(tag))) {
         const found = await loadDetails(pathAt(ALL_SITES, tag), SITES_MAX, signal);
         this.#byTag.set(
           tag,

@@ -2,7 +2,7 @@
 import { iconButton, segments } from "../ui/controls.js";
 import { h } from "../ui/dom.js";
 import { formatSecond, formatTime } from "../ui/format.js";
-import { parseTypedRange, TYPED_RANGE_HELP } from "./typed-range.js";
+import { offsetIfRepeated, parseTypedRange, TYPED_RANGE_HELP } from "./typed-range.js";
 
 /**
  * @typedef {import("../ui/chart.js").Interval} Interval
@@ -129,7 +129,10 @@ export class RangeField {
     const ends = range && typeof range === "object" ? [range.from, range.to] : [];
     const [from = 0, to = 0] = ends;
     this.#input.value = ends
-      .map((time) => (to - from < MINUTE ? formatTime(time) : formatSecond(time)))
+      .map(
+        (time) =>
+          (to - from < MINUTE ? formatTime(time) : formatSecond(time)) + offsetIfRepeated(time),
+      )
       .join(" to ");
     this.#input.setCustomValidity("");
   }

@@ -3,9 +3,7 @@ import { THEME_CHANGED } from "../app/theme.js";
 import uPlot from "../lib/uplot.js";
 import {
   AXIS_WIDTH,
-  formatNumber,
   placement,
-  scaleNames,
   sizeOf,
   takeSelection,
   TIME_AXIS_HEIGHT,
@@ -15,6 +13,7 @@ import {
 import { lineColor } from "../ui/colors.js";
 import { h, render } from "../ui/dom.js";
 import { Painter } from "./painter.js";
+import { scalesOf } from "./scales.js";
 import { describeHits, hitsAt, NEAR } from "./tooltip.js";
 
 /**
@@ -24,6 +23,9 @@ import { describeHits, hitsAt, NEAR } from "./tooltip.js";
 
 const TOP_PADDING = 8;
 const LANE_HEIGHT = 32;
+
+/** A chart has an axis for each of this many pixels of its width. Further scales have none. */
+const WIDTH_PER_AXIS = 190;
 
 export class TrendChart {
   /** The chart fills this element. */
@@ -38,7 +40,7 @@ export class TrendChart {
   #layout = "";
   /** @type {Line[]} */
   #lines = [];
-  #scaleOf = scaleNames([]);
+  #scales = scalesOf([]);
   /** @type {Interval} */
   #interval = { from: 0, to: 1 };
   #now = 0;
@@ -77,9 +79,9 @@ export class TrendChart {
     this.#lines = lines;
     this.#interval = interval;
     this.#now = now;
-    this.#scaleOf = scaleNames(lines.filter(({ isBand }) => !isBand));
+    this.#scales = scalesOf(lines);
     const layout = JSON.stringify(
-      [...this.#byScale()].map(([scale, own]) => [scale, own.map(({ color }) => color)]),
+      this.#withAxes().map(({ name, lines: own }) => [name, own.map(({ color }) => color)]),
     );
     if (this.#plot && layout === this.#layout) {
       this.#plot.setData(this.#data());
@@ -104,11 +106,9 @@ export class TrendChart {
     }
   }
 
-  #byScale() {
-    return Map.groupBy(
-      this.#lines.filter(({ isBand }) => !isBand),
-      this.#scaleOf,
-    );
+  #withAxes() {
+    const axesMax = Math.max(2, Math.floor(this.element.clientWidth / WIDTH_PER_AXIS));
+    return this.#scales.slice(0, axesMax);
   }
 
   /**
@@ -116,7 +116,7 @@ export class TrendChart {
    * @returns {uPlot.AlignedData}
    */
   #data() {
-    return [[this.#interval.from, this.#interval.to], ...[...this.#byScale()].map(() => [0, 1])];
+    return [[this.#interval.from, this.#interval.to], ...this.#scales.map(() => [0, 1])];
   }
 
   /** Returns the height of the plot, and of its part for lines. The bands share the rest. */
@@ -127,38 +127,12 @@ export class TrendChart {
     return { plot, lines: plot - forBands };
   }
 
-  /**
-   * Returns the values at the bottom and the top of the part for lines.
-   * @param {string} scale
-   */
-  #valueRange(scale) {
-    let [min, max] = [Infinity, -Infinity];
-    for (const { low, high } of this.#byScale()
-      .get(scale)
-      ?.flatMap(({ trend }) => trend.spans) ?? []) {
-      min = Math.min(min, low ?? min);
-      max = Math.max(max, high ?? max);
-    }
-    if (min > max) {
-      return { bottom: 0, top: 1 };
-    }
-    const margin = Math.max((max - min) / 12, Math.abs(max) * (min === max ? 0.1 : 1e-12)) || 1;
-    return { bottom: min - margin, top: max + margin };
-  }
-
   /** @returns {uPlot.Options} */
   #plotOptions() {
-    const byScale = [...this.#byScale()];
-    const scales = byScale.map(([scale]) => scale);
-    /** @type {Map<string, number>} */
-    const bottoms = new Map();
-    /** @type {(scale: string) => [number, number]} */
-    const range = (scale) => {
-      const { bottom, top } = this.#valueRange(scale);
-      const { plot, lines } = this.#heights();
-      bottoms.set(scale, bottom);
-      return [top - ((top - bottom) * plot) / lines, top];
-    };
+    const scales = this.#withAxes().map(({ name }) => name);
+    const ticks = (/** @type {number} */ i) => this.#scales[i]?.ticks(this.#heights().lines) ?? [];
+    /** @type {() => [number, number]} */
+    const range = () => [1 - this.#heights().plot / this.#heights().lines, 1];
     return {
       ...sizeOf(this.element),
       ms: 1,
@@ -173,18 +147,19 @@ export class TrendChart {
       },
       scales: {
         x: { range: () => [this.#interval.from, this.#interval.to] },
-        ...Object.fromEntries(scales.map((scale) => [scale, { range: () => range(scale) }])),
+        ...Object.fromEntries(scales.map((scale) => [scale, { range }])),
       },
       axes: [
         timeAxis(),
-        ...byScale.map(([scale, lines]) => {
+        ...this.#withAxes().map(({ name, lines }, i) => {
           const [color, ...others] = new Set(lines.map((line) => line.color));
           const stroke = others.length === 0 ? () => lineColor(color ?? 0) : undefined;
           return {
-            ...valueAxis(lines[0]?.unit, (value) =>
-              value < (bottoms.get(scale) ?? value) ? "" : formatNumber(value),
-            ),
-            ...placement(scale, scales, stroke),
+            ...valueAxis(undefined),
+            space: 1,
+            splits: () => ticks(i).map(({ share }) => share),
+            values: () => ticks(i).map(({ label }) => label),
+            ...placement(name, scales, stroke),
           };
         }),
       ],
@@ -222,8 +197,8 @@ export class TrendChart {
       linesHeight: heights.lines,
       x: (time) => ((time - from) / (to - from)) * width,
       y: (line) => {
-        const scale = this.#scaleOf(line);
-        return (value) => plot.valToPos(value, scale);
+        const scale = this.#scales.find(({ lines }) => lines.includes(line));
+        return (value) => heights.lines * (1 - Math.min(1, Math.max(0, scale?.share(value) ?? 0)));
       },
       lane: (line) => ({ top: heights.lines + bands.indexOf(line) * height, height }),
     };

@@ -65,7 +65,11 @@ export async function loadTrends(paths, { interval, shiftMs, windows, hold, now 
   return new Map(
     Object.entries(answer.series).map(([path, trend]) => {
       const spans = toSpans(trend.spans, shiftMs);
-      const gaps = trend.refusal ? [] : findGaps(spans, interval, now + shiftMs);
+      // The time before the first point of a series is no gap.
+      const start = trend.beganEarlier ? interval.from : (spans[0]?.from ?? interval.to);
+      const gaps = trend.refusal
+        ? []
+        : findGaps(spans, { ...interval, from: start }, now + shiftMs);
       return [path, { ...trend, intervalMs: Number(trend.interval) * tickMs(), spans, gaps }];
     }),
   );
@@ -116,7 +120,8 @@ function findGaps(spans, interval, now) {
     if (from >= end || ms < Math.min(ROUNDING_MS, tickMs())) {
       return;
     }
-    if (previous?.exact && exact && from - previous.to < ROUNDING_MS) {
+    // A point is known at its instant even while its source is offline.
+    if (previous?.exact && exact && from - previous.to < tickMs() + ROUNDING_MS) {
       Object.assign(previous, { to, ms: to - previous.from });
     } else {
       gaps.push({ from, to, ms, exact });

@@ -9,6 +9,7 @@ export const TYPED_RANGE_HELP =
 
 const WEEKDAYS = ["sunday", "monday", "tuesday", "wednesday", "thursday", "friday", "saturday"];
 const CLOCK = /(?:^|[\st])(\d{1,2}):(\d\d)(?::(\d\d)(?:\.(\d{1,3}))?)?(?:\s|$)/;
+const OFFSET = /\s([+-])(\d\d):(\d\d)$/;
 const RELATIVE = /^now(?:\s*-\s*(\d{1,6})([smhd]))?$/;
 
 /** @type {Record<string, number>} */
@@ -25,7 +26,11 @@ export function parseTypedRange(text, now) {
     .trim()
     .toLowerCase()
     .split(/\s+to\s+/);
-  const first = parseMoment(start, now, now);
+  let first = parseMoment(start, now, now);
+  if (first && first.from > now && /\b(?:mon|tue|wed|thu|fri|sat|sun)/.test(start)) {
+    // On Monday afternoon, "Monday 22:00" is a week ago.
+    first = parseMoment(start, addDays(new Date(now), -1).getTime(), now);
+  }
   if (!first || rest.length > 0) {
     return null;
   }
@@ -47,8 +52,17 @@ export function parseTypedRange(text, now) {
  * @param {string} text
  * @param {number} now
  * @param {number} usualDay a time on the day that applies if the text names none
+ * @returns {import("../ui/chart.js").Interval | null}
  */
 function parseMoment(text, now, usualDay) {
+  const offset = OFFSET.exec(text);
+  if (offset) {
+    const local = parseMoment(text.slice(0, offset.index), now, usualDay);
+    const minutes = Number(`${offset[1]}1`) * (60 * Number(offset[2]) + Number(offset[3]));
+    const time =
+      local && local.from - (new Date(local.from).getTimezoneOffset() + minutes) * 60_000;
+    return time === null ? null : { from: time, to: time };
+  }
   const relative = RELATIVE.exec(text);
   if (relative) {
     const time = now - Number(relative[1] ?? 0) * (UNIT_MS[relative[2] ?? ""] ?? 0);
@@ -94,4 +108,18 @@ function parseDay(text, now) {
  */
 export function addDays(date, days) {
   return new Date(new Date(date).setDate(date.getDate() + days));
+}
+
+/**
+ * Returns the offset that must follow a time which the clocks show twice, and otherwise "".
+ * @param {number} time
+ */
+export function offsetIfRepeated(time) {
+  const offset = (/** @type {number} */ at) => -new Date(at).getTimezoneOffset();
+  const [own, hour] = [offset(time), 3_600_000];
+  if (offset(time - hour) <= own && offset(time + hour) >= own) {
+    return "";
+  }
+  const clock = new Date(Math.abs(own) * 60_000).toJSON()?.slice(11, 16);
+  return clock ? ` ${own < 0 ? "-" : "+"}${clock}` : "";
 }

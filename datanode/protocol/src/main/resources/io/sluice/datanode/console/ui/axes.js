@@ -81,15 +81,14 @@ export function placement(scale, scales, stroke) {
 
 /**
  * @param {string | undefined} unit
- * @param {(value: number) => string} [format] returns "" to omit a label
+ * @param {(value: number) => string} [format]
  * @returns {Axis}
  */
 export function valueAxis(unit, format = formatNumber) {
   return {
     ...axisStyle(),
     space: 26,
-    values: (_plot, ticks) =>
-      ticks.map((tick) => format(tick)).map((text) => text && `${text} ${unit ?? ""}`.trim()),
+    values: (_plot, ticks) => ticks.map((tick) => `${format(tick)} ${unit ?? ""}`.trim()),
     size: (_plot, labels) =>
       Math.max(AXIS_WIDTH, ...(labels ?? []).map(({ length }) => 16 + 7 * length)),
   };

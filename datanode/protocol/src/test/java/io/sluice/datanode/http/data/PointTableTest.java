@@ -194,4 +194,14 @@ class PointTableTest extends LinkFixture {
             "2026-03-02 03:00:00.000|1.0|",
             "2026-03-02 08:00:00.000|2.0|");
   }
+
+  @Test
+  void automaticHoldingKeepsThePointsThatHaveOvertakenABacklog() throws Exception {
+    run(
+        "INSERT INTO root.plc.d(time, s) VALUES (1, 1), (30, 2), (40, 99)",
+        "INSERT INTO root.plc(time, @sequence) VALUES (20, 1)");
+
+    assertThat(columns("readings.csv?series=root.plc.d.s&from=1970-01-01&hold=auto", "value"))
+        .containsExactly("", "1.0", "", "2.0", "99.0");
+  }
 }

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.datanode.http.HttpOptions;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
@@ -247,5 +248,22 @@ class WindowTableTest extends LinkFixture {
         .containsExactly("a|6.0", "c|");
     assertThat(refusal(400, "windows.csv?series=root.**&hold=auto&functions=coverage" + MORNING))
         .contains("hold=true");
+  }
+
+  @Test
+  void aWideTableOfAlternatingKindsOfSeriesTakesLittleMemory() throws Exception {
+    options = new HttpOptions("127.0.0.1", 0, 100, 1 << 20, 1 << 20, 4 << 20, 60_000, 60_000);
+    for (int site = 0; site < 20; site++) {
+      insert("s" + site, "INT32", "1", "5", "6");
+      run(
+          IntStream.range(0, 30)
+              .mapToObj(time -> "(" + time + ", 1)")
+              .collect(joining(",", "INSERT INTO root.s" + site + ".d(time, t) VALUES ", "")));
+    }
+
+    assertThat(
+            rows(
+                "windows.csv?series=root.**&hold=auto&layout=wide&from=2026-03-01&to=2026-03-02&every=1m"))
+        .hasSize(1_440);
   }
 }

@@ -83,6 +83,33 @@ class TrendApiTest extends ExploreFixture {
   }
 
   @Test
+  void aStrayPointOfADeadSensorIsNotHeld() throws Exception {
+    insert("s", regular(0, MINUTE, 30, 1));
+    insert("s", Map.of(5_000 * MINUTE, 2));
+
+    assertThat(spans(6_000 * MINUTE, 7_000 * MINUTE, "auto")).isEmpty();
+  }
+
+  @Test
+  void pointsOfAClockThatIsAheadAreSteps() throws Exception {
+    insert("s", Map.of(NOW_MS + 10, 1, NOW_MS + 20, 2));
+
+    assertThat(spans(NOW_MS, NOW_MS + 99, "auto"))
+        .containsExactly(
+            "100000000010-100000000019 1.0..1.0 ?0", "100000000020-100000000020 2.0..2.0 ?0");
+    assertThat(trend(NOW_MS, NOW_MS + 99, "auto").get("beganEarlier").asBoolean()).isFalse();
+    assertThat(trend(NOW_MS + 11, NOW_MS + 99, "auto").get("beganEarlier").asBoolean()).isTrue();
+  }
+
+  @Test
+  void manyGapsDoNotEnlargeTheAnswer() throws Exception {
+    insert("s", Map.of(0L, 1));
+    insert("@online", LongStream.range(0, 500).boxed().collect(toMap(i -> 2 * i, i -> i % 2 == 0)));
+
+    assertThat(spans(0, 999, "auto")).hasSize(10).allMatch(span -> span.endsWith(" ?48"));
+  }
+
+  @Test
   void slowHistoryBeforeFastReadingsHasNoGaps() throws Exception {
     insert("s", regular(MINUTE, MINUTE, 100, 1));
     insert("s", regular(101 * MINUTE, 1_000, 120, 1));
@@ -110,6 +137,7 @@ class TrendApiTest extends ExploreFixture {
     String both = (value + ".." + value).replace("'", "");
     assertThat(spans(0, 1_000_000, "auto"))
         .containsExactly("0-500000 " + both + " ?0", "800000-800000 " + both + " ?1");
+    assertThat(trend(0, 1_000_000, "auto").get("points").asInt(31)).isEqualTo(31);
   }
 
   @Test

@@ -43,6 +43,10 @@ public final class IntervalSample {
     previousValue = value;
   }
 
+  public boolean isLargeEnough() {
+    return intervals.size() + 1 >= POINTS_MIN;
+  }
+
   /**
    * Returns the longest usual interval of some samples of one series, rounded to two digits. It is
    * {@link Reporting#ON_CHANGE} unless all samples that are large enough are regular.
@@ -50,7 +54,7 @@ public final class IntervalSample {
   public static long usualInterval(List<IntervalSample> samples) {
     long[] usual =
         samples.stream()
-            .filter(sample -> sample.intervals.size() + 1 >= POINTS_MIN)
+            .filter(IntervalSample::isLargeEnough)
             .mapToLong(IntervalSample::usualInterval)
             .sorted()
             .toArray();

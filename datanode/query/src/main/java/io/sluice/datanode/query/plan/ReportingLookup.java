@@ -24,11 +24,13 @@ public final class ReportingLookup {
   private final ClusterRegions regions;
   private final GapSeries gaps;
   private final TimeRange times;
+  private final long length;
 
   private ReportingLookup(SelectedSeries held, TimeRange times) {
     this.regions = held.regions();
     this.gaps = held.gaps();
     this.times = times;
+    this.length = regions.precision().ticks(SAMPLE_LENGTH_MAX);
   }
 
   /** Returns an entry for each path that names one of the {@code held} series, also by an alias. */
@@ -48,6 +50,7 @@ public final class ReportingLookup {
   private Reporting of(SelectedSeries.Found series) throws StatusException {
     GapSeries.Of own = gaps.of(series);
     OptionalLong latest = nearest(series, new TimeRange(Long.MIN_VALUE, times.last()), true);
+    OptionalLong before = nearest(series, TimeRange.before(times.first()), true);
     // OPC UA collectors and Sparkplug send only changes, and they record their gaps.
     boolean recordsGaps =
         own.sequence().isPresent() || (own.quality().isPresent() && !own.online().isEmpty());
@@ -56,25 +59,44 @@ public final class ReportingLookup {
         series.series(),
         recordsGaps || latest.isEmpty()
             ? Reporting.ON_CHANGE
-            : usualInterval(series, latest.getAsLong()),
+            : usualInterval(series, before, latest.getAsLong()),
         own.quality().isPresent(),
         horizon == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(horizon),
+        before.isPresent(),
         latest);
   }
 
   /** Samples the points before the range, its first points, and its last points. */
-  private long usualInterval(SelectedSeries.Found series, long latest) throws StatusException {
+  private long usualInterval(SelectedSeries.Found series, OptionalLong before, long latest)
+      throws StatusException {
     List<IntervalSample> samples = new ArrayList<>();
-    samples.add(sample(series, latest, /* backwards= */ true));
+    if (before.isPresent()) {
+      samples.add(sampleUntil(series, before.getAsLong()));
+    }
     if (times.contains(latest)) {
-      OptionalLong before = nearest(series, TimeRange.before(times.first()), true);
-      if (before.isPresent()) {
-        samples.add(sample(series, before.getAsLong(), /* backwards= */ true));
-      }
+      samples.add(sampleUntil(series, latest));
       long first = nearest(series, times, false).orElse(latest);
-      samples.add(sample(series, first, /* backwards= */ false));
+      var range = new TimeRange(first, Math.min(first, Long.MAX_VALUE - length) + length);
+      samples.add(sample(series, range, /* backwards= */ false));
     }
     return IntervalSample.usualInterval(samples);
+  }
+
+  /** A few stray points after a long outage say nothing, so the time before it gets a try too. */
+  private IntervalSample sampleUntil(SelectedSeries.Found series, long last)
+      throws StatusException {
+    IntervalSample sample = sample(series, until(last), /* backwards= */ true);
+    OptionalLong earlier =
+        sample.isLargeEnough()
+            ? OptionalLong.empty()
+            : nearest(series, TimeRange.before(until(last).first()), true);
+    return earlier.isEmpty()
+        ? sample
+        : sample(series, until(earlier.getAsLong()), /* backwards= */ true);
+  }
+
+  private TimeRange until(long last) {
+    return new TimeRange(Math.max(last, Long.MIN_VALUE + length) - length, last);
   }
 
   private OptionalLong nearest(SelectedSeries.Found series, TimeRange range, boolean latest)
@@ -84,13 +106,8 @@ public final class ReportingLookup {
         .findAny();
   }
 
-  private IntervalSample sample(SelectedSeries.Found series, long from, boolean backwards)
+  private IntervalSample sample(SelectedSeries.Found series, TimeRange range, boolean backwards)
       throws StatusException {
-    long length = regions.precision().ticks(SAMPLE_LENGTH_MAX);
-    TimeRange range =
-        backwards
-            ? new TimeRange(Math.max(from, Long.MIN_VALUE + length) - length, from)
-            : new TimeRange(from, Math.min(from, Long.MAX_VALUE - length) + length);
     var sample = new IntervalSample(!Order.numeric(series.type()));
     var plan = new ScanPlan(regions);
     plan.place(series);
