@@ -24,6 +24,14 @@ public final class ColumnText {
     };
   }
 
+  /** Returns whether tables and charts treat the values of a type as numbers. */
+  public static boolean isNumber(TSDataType type) {
+    return switch (type) {
+      case BOOLEAN, INT32, INT64, FLOAT, DOUBLE -> true;
+      default -> false;
+    };
+  }
+
   /** Returns whether the text of a FLOAT or DOUBLE is neither NaN nor an infinity. */
   public static boolean isFinite(String number) {
     return Character.isDigit(number.charAt(number.length() - 1));

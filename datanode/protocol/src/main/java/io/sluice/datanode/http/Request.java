@@ -1,5 +1,6 @@
 package io.sluice.datanode.http;
 
+import io.sluice.common.status.StatusException;
 import io.sluice.datanode.session.Session;
 import java.util.Objects;
 
@@ -49,6 +50,15 @@ public final class Request {
    */
   public void reserveForResponse(long bytes) throws HttpException {
     responseMemory.reserve(bytes);
+  }
+
+  /** Like {@link #reserveForResponse}, for code that receives the rows of a query. */
+  public void reserveForRows(long bytes) throws StatusException {
+    try {
+      reserveForResponse(bytes);
+    } catch (HttpException e) {
+      throw new StatusException(e.code(), e.getMessage(), e);
+    }
   }
 
   /** Returns the most that {@link #reserveForResponse} grants in total. */

@@ -38,14 +38,6 @@ final class CellFormat {
     this.localTime = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss" + fraction, Locale.ROOT);
   }
 
-  /** Returns whether the values of a type are numbers in a table. */
-  static boolean isNumber(TSDataType type) {
-    return switch (type) {
-      case BOOLEAN, INT32, INT64, FLOAT, DOUBLE -> true;
-      default -> false;
-    };
-  }
-
   String separator() {
     return decimalComma ? ";" : ",";
   }
@@ -104,7 +96,7 @@ final class CellFormat {
 
   /** Returns the cell of an aggregate, in which NaN and the infinities are spelled out. */
   String aggregate(TSDataType type, String value) {
-    if (!isNumber(type)) {
+    if (!ColumnText.isNumber(type)) {
       return text(type, value);
     }
     String number = number(type, value);

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.http.ColumnText;
-import io.sluice.datanode.http.HttpException;
 import io.sluice.datanode.http.Request;
 import io.sluice.datanode.result.ResultColumn;
 import java.nio.ByteBuffer;
@@ -127,11 +126,7 @@ final class CsvBody {
 
   private void reserve(long totalBytes) throws StatusException {
     if (totalBytes > reservedBytes) {
-      try {
-        request.reserveForResponse(totalBytes - reservedBytes);
-      } catch (HttpException e) {
-        throw new StatusException(e.code(), e.getMessage(), e);
-      }
+      request.reserveForRows(totalBytes - reservedBytes);
       reservedBytes = totalBytes;
     }
   }

@@ -1,5 +1,6 @@
 package io.sluice.datanode.http.data;
 
+import io.sluice.datanode.http.ColumnText;
 import java.util.Locale;
 import org.apache.tsfile.enums.TSDataType;
 
@@ -21,7 +22,7 @@ enum WindowFunction {
   }
 
   boolean appliesTo(TSDataType type) {
-    return this == COUNT || this == COVERAGE || picksValue() || CellFormat.isNumber(type);
+    return this == COUNT || this == COVERAGE || picksValue() || ColumnText.isNumber(type);
   }
 
   /** Returns whether the result is one of the values, whatever their type. */

@@ -2,7 +2,7 @@ package io.sluice.datanode.http.explore;
 
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
-import io.sluice.datanode.http.HttpException;
+import io.sluice.datanode.http.ColumnText;
 import io.sluice.datanode.http.Request;
 import io.sluice.datanode.query.held.Reporting;
 import io.sluice.sql.statement.Hold;
@@ -46,10 +46,7 @@ final class Trend {
 
   /** Returns whether the values are neither numbers nor booleans, and so have no statistics. */
   boolean hasStates() {
-    return switch (type()) {
-      case BOOLEAN, INT32, INT64, FLOAT, DOUBLE -> false;
-      default -> true;
-    };
+    return !ColumnText.isNumber(type());
   }
 
   /** Returns the last time that a query with HOLD can know. */
@@ -79,12 +76,7 @@ final class Trend {
       spans.set(last, spans.get(last).with(span));
       return;
     }
-    try {
-      request.reserveForResponse(
-          SPAN_BYTES + 3L * Math.max(span.min().length(), span.max().length()));
-    } catch (HttpException e) {
-      throw new StatusException(e.code(), e.getMessage(), e);
-    }
+    request.reserveForRows(SPAN_BYTES + 3L * Math.max(span.min().length(), span.max().length()));
     spans.add(span);
   }
 
@@ -93,16 +85,11 @@ final class Trend {
         || (hasStates() && next.last() - previous.first() < stateTicksMin);
   }
 
-  /** Removes the spans and returns them. */
-  List<Span> take() {
-    List<Span> taken = spans;
-    spans = new ArrayList<>();
-    return taken;
-  }
-
-  /** Replaces the spans with those that were taken. */
-  void restore(List<Span> taken) {
-    spans = taken;
+  /** Replaces the spans, and returns the previous ones. */
+  List<Span> replace(List<Span> others) {
+    List<Span> previous = spans;
+    spans = others;
+    return previous;
   }
 
   /** Replaces the line with the reason why it cannot be complete. */

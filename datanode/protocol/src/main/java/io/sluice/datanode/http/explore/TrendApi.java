@@ -25,7 +25,6 @@ import io.sluice.sql.time.DurationText;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -137,15 +136,16 @@ public final class TrendApi {
     if (text.equals("auto")) {
       return reporting -> reporting.ticksMax(precision);
     }
+    if (text.equals("true")) {
+      return reporting -> Hold.UNLIMITED;
+    }
+    OptionalLong duration =
+        text.matches("\\d{1,6}[smhd]")
+            ? DurationText.fixedTicks(text, precision)
+            : OptionalLong.empty();
     long ticks =
-        text.equals("true")
-            ? Hold.UNLIMITED
-            : Optional.of(text)
-                .filter(duration -> duration.matches("\\d{1,6}[smhd]"))
-                .map(duration -> DurationText.fixedTicks(duration, precision))
-                .orElse(OptionalLong.empty())
-                .orElseThrow(
-                    () -> JsonFields.invalid("hold", "auto, true, or a duration such as 10m"));
+        duration.orElseThrow(
+            () -> JsonFields.invalid("hold", "auto, true, or a duration such as 10m"));
     return reporting -> ticks;
   }
 }

@@ -64,9 +64,9 @@ record TrendReader(SeriesQueries queries, Resolution resolution) {
             <= queries.session().precision().ticks(EXACT_LENGTH_MAX)) {
       // Gaps have rows too.
       long rowsMax = 3L * resolution.windowsMax();
-      List<Span> windows = trend.take();
+      List<Span> windows = trend.replace(new ArrayList<>());
       if (readRows(trend, trend.hold, extent, new Slice(rowsMax + 1, 0)) > rowsMax) {
-        trend.restore(windows);
+        trend.replace(windows);
       }
     }
     TimeRange beyond = trend.reporting.beyondHorizon(resolution.times());

@@ -182,15 +182,6 @@ export function fetchNodeStatus(signal) {
 }
 
 /**
- * Calls one of the endpoints of the Explore page.
- * @param {"search" | "trends" | "views" | "views/delete"} route
- * @param {{body?: object, signal?: AbortSignal}} options
- */
-export function call(route, options) {
-  return sendLoggedIn(route, options);
-}
-
-/**
  * Returns the table of a data link.
  * @param {string} link the part after `/data/`
  * @returns {Promise<Blob>}
@@ -243,7 +234,7 @@ async function send(route, { body, headers, signal, read = (response) => respons
 }
 
 /** @type {typeof send} */
-async function sendLoggedIn(route, options) {
+export async function sendLoggedIn(route, options) {
   const token = currentLogin()?.csrfToken ?? "";
   try {
     return await send(route, {

@@ -1,5 +1,5 @@
 /** @file Reads the tree of paths, finds series, and reads their units and last values. */
-import { call, execute, ifForbidden, namedRows, selectRows } from "../app/api.js";
+import { execute, ifForbidden, namedRows, selectRows, sendLoggedIn } from "../app/api.js";
 import { quotePath, quoteSuffix, splitPath } from "../sql/quote.js";
 import { fromMs, toMs } from "../sql/timestamps.js";
 import { compareNames } from "../ui/table.js";
@@ -60,7 +60,7 @@ export async function loadChildren(path, signal) {
  */
 export async function searchSeries(text, signal) {
   /** @type {{total: number, groups: Group[]}} */
-  const found = await call("search", { body: { text }, signal });
+  const found = await sendLoggedIn("search", { body: { text }, signal });
   found.groups.sort((a, b) => b.rank - a.rank || compareNames(a.suffix, b.suffix));
   return found;
 }

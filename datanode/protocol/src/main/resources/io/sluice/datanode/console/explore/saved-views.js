@@ -1,6 +1,6 @@
 /** @file The dialogs that save a view under a name, and that list the saved views. */
 import { may } from "../app/access.js";
-import { call, currentLogin } from "../app/api.js";
+import { currentLogin, sendLoggedIn } from "../app/api.js";
 import { button, checkbox, field } from "../ui/controls.js";
 import { confirmAction, openForm, showMessage } from "../ui/dialog.js";
 import { h, render } from "../ui/dom.js";
@@ -18,7 +18,7 @@ const NAME_CHARS_MAX = 100;
 
 /** @returns {Promise<SavedView[]>} */
 async function loadViews() {
-  return (await call("views", {})).views;
+  return (await sendLoggedIn("views", {})).views;
 }
 
 const isOwn = (/** @type {SavedView} */ { owner }) => owner === currentLogin()?.user;
@@ -61,7 +61,9 @@ export async function saveView(view, onSaved) {
     action: "Save",
     onSubmit: async () => {
       const saved = { name: name.value.trim(), shared: shared.checked };
-      await call("views", { body: { ...saved, series: view.series, settings: settingsOf(view) } });
+      await sendLoggedIn("views", {
+        body: { ...saved, series: view.series, settings: settingsOf(view) },
+      });
       onSaved(saved.name);
     },
   });
@@ -98,7 +100,7 @@ export function listViews(onOpen) {
         `Delete the view ${name}?`,
         `${shared ? "It disappears for all users. " : ""}Its series and their points remain.`,
         "Delete",
-        () => call("views/delete", { body: { name, shared } }).then(load),
+        () => sendLoggedIn("views/delete", { body: { name, shared } }).then(load),
       );
     return h(
       "div",

@@ -15,7 +15,7 @@ export function siteOf(path) {
 }
 
 /** @param {string} path */
-export function tagOf(path) {
+function tagOf(path) {
   return splitPath(path).slice(2).join(".");
 }
 

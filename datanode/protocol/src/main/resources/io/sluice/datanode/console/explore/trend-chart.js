@@ -5,10 +5,10 @@ import {
   AXIS_WIDTH,
   placement,
   sizeOf,
-  takeSelection,
   TIME_AXIS_HEIGHT,
   timeAxis,
   valueAxis,
+  zoomHook,
 } from "../ui/axes.js";
 import { lineColor } from "../ui/colors.js";
 import { h, render } from "../ui/dom.js";
@@ -170,14 +170,7 @@ export class TrendChart {
       hooks: {
         draw: [(plot) => this.#paint(plot)],
         setCursor: [(plot) => this.#point(plot)],
-        setSelect: [
-          (plot) => {
-            const selected = takeSelection(plot);
-            if (selected) {
-              this.#onZoom(selected);
-            }
-          },
-        ],
+        setSelect: [zoomHook(this.#onZoom)],
       },
     };
   }

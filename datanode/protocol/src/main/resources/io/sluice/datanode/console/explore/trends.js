@@ -1,5 +1,5 @@
 /** @file Loads the lines of a chart, and finds their gaps. */
-import { call } from "../app/api.js";
+import { sendLoggedIn } from "../app/api.js";
 import { plotValue } from "../query/values.js";
 import { tickMs } from "../sql/timestamps.js";
 
@@ -61,7 +61,10 @@ export async function loadTrends(paths, { interval, shiftMs, windows, hold, now 
     return new Map();
   }
   const [from, to] = [interval.from - shiftMs, interval.to - shiftMs];
-  const answer = await call("trends", { body: { series: paths, from, to, windows, hold }, signal });
+  const answer = await sendLoggedIn("trends", {
+    body: { series: paths, from, to, windows, hold },
+    signal,
+  });
   return new Map(
     Object.entries(answer.series).map(([path, trend]) => {
       const spans = toSpans(trend.spans, shiftMs);

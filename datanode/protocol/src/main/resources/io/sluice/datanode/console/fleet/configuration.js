@@ -118,13 +118,12 @@ export function editButton(row, onChanged) {
  * @param {string} edges a quoted ID or pattern, or "" for any
  */
 async function loadStored({ name }, edges) {
-  const [all, applying] = await Promise.all(
-    ["", edges].map(async (scope) =>
-      (await selectRows(`SHOW SENDER SETTINGS ${scope}`)).filter((row) => row.Attribute === name),
-    ),
-  );
+  const load = async (/** @type {string} */ scope) =>
+    (await selectRows(`SHOW SENDER SETTINGS ${scope}`)).filter((row) => row.Attribute === name);
+  const all = await load("");
   // A pattern can have a setting before any of its edges has joined.
-  return all?.findLast((row) => quoteText(row.Senders ?? "") === edges) ?? applying?.at(-1);
+  const own = all.findLast((row) => quoteText(row.Senders ?? "") === edges);
+  return own ?? (edges === "" ? all : await load(edges)).at(-1);
 }
 
 /**

@@ -102,18 +102,21 @@ export function formatNumber(value) {
 }
 
 /**
- * Returns the whole milliseconds that the user has dragged across, and removes the highlight.
- * @param {import("../lib/uplot.js").default} plot
+ * Returns the hook that reports the whole milliseconds across which the user has dragged.
+ * @param {((interval: {from: number, to: number}) => void) | undefined} onZoom
+ * @returns {(plot: import("../lib/uplot.js").default) => void}
  */
-export function takeSelection(plot) {
-  const { left, width } = plot.select;
-  plot.setSelect({ left: 0, top: 0, width: 0, height: 0 }, false);
-  return width > 0
-    ? {
+export function zoomHook(onZoom) {
+  return (plot) => {
+    const { left, width } = plot.select;
+    plot.setSelect({ left: 0, top: 0, width: 0, height: 0 }, false);
+    if (width > 0) {
+      onZoom?.({
         from: Math.floor(plot.posToVal(left, "x")),
         to: Math.ceil(plot.posToVal(left + width, "x")),
-      }
-    : null;
+      });
+    }
+  };
 }
 
 /**

@@ -7,9 +7,9 @@ import {
   placement,
   scaleNames,
   sizeOf,
-  takeSelection,
   timeAxis,
   valueAxis,
+  zoomHook,
 } from "./axes.js";
 import { lineColor, swatch } from "./colors.js";
 import { h, render } from "./dom.js";
@@ -131,14 +131,7 @@ export class Chart {
       series: [{}, ...this.#lines.map((line, i) => this.#series(line, this.#scales[i]))],
       hooks: {
         setCursor: [(plot) => this.#showTooltip(plot)],
-        setSelect: [
-          (plot) => {
-            const selected = takeSelection(plot);
-            if (selected) {
-              onZoom?.(selected);
-            }
-          },
-        ],
+        setSelect: [zoomHook(onZoom)],
       },
     };
   }
