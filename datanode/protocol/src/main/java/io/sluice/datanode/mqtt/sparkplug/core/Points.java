@@ -55,6 +55,13 @@ final class Points {
             device, name + Quality.SUFFIX, metric.time(), TSDataType.INT32, metric.quality()));
   }
 
+  /** Marks the end of a metric that a birth no longer has. */
+  void addEnd(String device, String name, long time) {
+    if (!CONTROL.matcher(name).lookingAt()) {
+      points.add(new Point(device, name + Quality.SUFFIX, time, TSDataType.INT32, Quality.STALE));
+    }
+  }
+
   void addOnline(String device, long time, boolean online) {
     points.add(new Point(device, Quality.ONLINE, time, TSDataType.BOOLEAN, online));
   }

@@ -244,6 +244,7 @@ public final class Transition {
       setConfirmed(true);
       unbroken = Stream.concat(unbroken.stream(), Stream.of(device)).collect(Collectors.toSet());
       release(previous, birth, payload.timeMs());
+      endOmitted(payload, previous, birth);
       if (!birth.equals(previous) || !births.containsKey(device)) {
         Map<String, Birth> all = new HashMap<>(births);
         all.put(device, birth);
@@ -258,6 +259,17 @@ public final class Transition {
       } else if (metric.stored()) {
         points.add(device, timed(metric), birth);
       }
+    }
+  }
+
+  /** Without a mark, the last value of a metric that is gone would hold forever. */
+  private void endOmitted(SparkplugPayload payload, Birth previous, Birth birth) {
+    if (payload.problem() == null
+        && payload.metrics().stream().allMatch(metric -> metric.name() != null)) {
+      previous.datatypes().keySet().stream()
+          .filter(name -> !birth.datatypes().containsKey(name))
+          .sorted()
+          .forEach(name -> points.addEnd(device, name, circumstances.arrival().getAsLong()));
     }
   }
 

@@ -280,6 +280,16 @@ class TransitionTest {
   }
 
   @Test
+  void aMetricThatARebirthOmitsBecomesStale() {
+    receive("NBIRTH", 0, aliases("bar", "flow"));
+    receive("NBIRTH", 0, aliases("pressure", "flow"));
+    assertThat(last.points())
+        .filteredOn(point -> point.value().equals(Quality.STALE))
+        .extracting(Point::name)
+        .containsExactly("bar@quality");
+  }
+
+  @Test
   void onlyADeviceThatIsMissingFromARebirthGoesOffline() {
     receive("NBIRTH", 0, bdSeq(0));
     receive("DBIRTH/gone", 1);
