@@ -493,6 +493,8 @@ struct SenderContact {
   15: optional string database
   /** The tables of INSPECTED frames, by request. Since 0.5.0. */
   16: optional map<i64, binary> answers
+  /** The DeviceReports since the previous contact, or else the latest without its changes. Since 0.6.0. */
+  17: optional list<binary> devices
 }
 
 /** A peer that was refused before it had authenticated. Only its address can be trusted. */
@@ -526,6 +528,8 @@ struct SendersReportResp {
   2: optional map<string, DeviceOverwrite> overwrites
   /** The open directives of managed senders (ManagementBytes), by SenderContact.channel. Since 0.4.0. */
   3: optional map<string, binary> directives
+  /** KnownDevices, by SenderContact.channel. Since 0.6.0. */
+  4: optional map<string, binary> devices
 }
 
 /** One run of a DataNode of a sending cluster, as one user. Copies of a node differ only in the number. */
@@ -1014,6 +1018,8 @@ struct ProblemInfo {
   /** Of an edge. */
   5: optional string clusterId
   6: optional i64 silencedUntilMs
+  /** Of a problem in the history. */
+  7: optional i64 endedMs
 }
 
 struct ProblemsResp {
@@ -1047,10 +1053,42 @@ struct SilenceInfo {
   5: required string creator
 }
 
+struct WorkingHoursInfo {
+  1: required string name
+  2: required string senders
+  /** Path patterns; empty for all devices. */
+  3: required list<string> devices
+  4: required string hours
+  5: required string zone
+  /** 0 for none. */
+  6: required i64 pauseMs
+  7: required string creator
+}
+
+/** A row of SHOW SENDER DEVICES. */
+struct SenderDeviceInfo {
+  1: required string sender
+  2: required string clusterId
+  /** Of a device or a series, at the receiver. */
+  3: required string path
+  4: required string state
+  5: required i64 sinceMs
+  6: required i64 limitMs
+  7: optional string cause
+  8: optional string workingHours
+}
+
+struct SenderDevicesResp {
+  1: required Status status
+  2: optional list<SenderDeviceInfo> devices
+}
+
 struct NotificationsResp {
   1: required Status status
   2: optional list<WebhookInfo> webhooks
   3: optional list<SilenceInfo> silences
+  /** Since 0.6.0. */
+  4: optional list<WorkingHoursInfo> workingHours
 }
 
 union NotificationCall {
@@ -1059,6 +1097,10 @@ union NotificationCall {
   3: string verifyWebhook
   4: SilenceInfo createSilence
   5: string dropSilence
+  /** These three exist since 0.6.0. */
+  6: WorkingHoursInfo createWorkingHours
+  7: string dropWorkingHours
+  8: list<string> retireDevices
 }
 
 struct SavedViewInfo {
@@ -1231,6 +1273,10 @@ service ConfigNodeService {
   ProblemsResp getProblems()
   NotificationsResp getNotifications()
   Status manageNotifications(1: NotificationCall call)
+
+  /** These two exist since 0.6.0. The latest end is first in the history. */
+  ProblemsResp getProblemHistory()
+  SenderDevicesResp getSenderDevices(1: string senders)
 
   /** The user's own views and the shared ones. */
   SavedViewsResp getSavedViews(1: string user)
@@ -1728,6 +1774,8 @@ struct ContinuousQueryRunResp {
   /** The path patterns that the query reads and writes. */
   3: optional list<string> sources
   4: optional list<string> targets
+  /** Why the query stores no results. Since 0.6.0. */
+  5: optional FindingInfo finding
 }
 
 /** See ChangedTimes.Query. Each series has a device, a measurement and the time at which its scan starts. */

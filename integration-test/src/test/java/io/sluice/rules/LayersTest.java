@@ -33,6 +33,7 @@ import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.TimeSet;
 import io.sluice.common.time.WallClock;
+import io.sluice.common.time.WeeklyHours;
 import io.sluice.sync.receiver.config.SyncReceiverOptions;
 import io.sluice.sync.receiver.port.LoadOutcome;
 import io.sluice.sync.sender.config.SyncSenderOptions;
@@ -345,7 +346,13 @@ class LayersTest {
         .orShould()
         .dependOnClassesThat(
             resideInAnyPackage("io.sluice.common.time..")
-                .and(not(belongToAnyOf(TimeRange.class, TimeSet.class, TimePrecision.class))))
+                .and(
+                    not(
+                        belongToAnyOf(
+                            TimeRange.class,
+                            TimeSet.class,
+                            TimePrecision.class,
+                            WeeklyHours.class))))
         .orShould()
         .callMethod(System.class, "currentTimeMillis")
         .orShould()

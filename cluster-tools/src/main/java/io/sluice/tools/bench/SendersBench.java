@@ -1,5 +1,6 @@
 package io.sluice.tools.bench;
 
+import io.sluice.common.device.DeviceEntry;
 import io.sluice.common.problem.Finding;
 import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.sync.HeartbeatInterval;
@@ -33,6 +34,9 @@ final class SendersBench implements Callable<Integer> {
 
   private static final int QUERIES_PER_ROUND = 5;
   private static final int CHANGE_ROUNDS_MAX = 6;
+  private static final int DEVICES = 50;
+  private static final int SERIES_PER_DEVICE = 20;
+  private static final int STOP_ROUNDS_MAX = 20;
   private static final String CHANGED = "linger_ms";
 
   /** The time that the node gets to list and store the senders of a round. */
@@ -104,6 +108,11 @@ final class SendersBench implements Callable<Integer> {
           "bench: no figures: SHOW PROBLEMS does not list one problem for each sender");
       return 1;
     }
+    if (!measureDevices(node, client, figures)) {
+      System.err.println(
+          "bench: no figures: SHOW PROBLEMS does not list a stopped device for each sender");
+      return 1;
+    }
     System.out.println(figures.json(""));
     return 0;
   }
@@ -125,6 +134,56 @@ final class SendersBench implements Callable<Integer> {
     figures.put("show_problems_median_s", Figures.percentile(seconds, 50));
     figures.put("show_problems_max_s", Figures.percentile(seconds, 100));
     return true;
+  }
+
+  /**
+   * Measures the list while every sender reports 1,000 series, and then that a device has stopped.
+   */
+  private boolean measureDevices(LocalNode node, BenchClient client, Figures figures)
+      throws Exception {
+    List<DeviceEntry> entries = new ArrayList<>();
+    for (int device = 0; device < DEVICES; device++) {
+      for (int series = 0; series <= SERIES_PER_DEVICE; series++) {
+        entries.add(
+            new DeviceEntry(
+                "root.plant.machine" + device,
+                series == 0 ? "" : "sensor" + series,
+                DeviceEntry.State.DELIVERING,
+                DeviceEntry.Source.PLAIN,
+                0,
+                0,
+                0));
+      }
+    }
+    for (SimulatedSender sender : fleet) {
+      sender.report();
+      sender.report(entries);
+    }
+    while (fleet.stream().anyMatch(SimulatedSender::hasDeviceChanges)) {
+      round(node);
+    }
+    List<DeviceEntry> stop = List.of(entries.get(0).with(DeviceEntry.State.SILENT, 120_000));
+    fleet.forEach(sender -> sender.report(stop));
+    List<Double> seconds = new ArrayList<>();
+    for (int round = 0; round < STOP_ROUNDS_MAX; round++) {
+      round(node);
+      long stopped = 0;
+      for (int query = 0; query < QUERIES_PER_ROUND; query++) {
+        long fromNs = System.nanoTime();
+        stopped = client.rows("SHOW PROBLEMS WHERE Code = 'DEVICE_STOPPED'");
+        seconds.add((System.nanoTime() - fromNs) / 1e9);
+      }
+      if (stopped == senders) {
+        figures.put(
+            "show_stopped_devices_median_s",
+            Figures.percentile(
+                seconds.subList(seconds.size() - QUERIES_PER_ROUND, seconds.size()), 50));
+        figures.put("show_stopped_devices_max_s", Figures.percentile(seconds, 100));
+        figures.put("stopped_devices_listed_heartbeats", round + 1);
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Spreads the heartbeats evenly over the interval, as those of a real fleet are. */

@@ -4,6 +4,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.sluice.common.device.DeviceEntry;
+import io.sluice.common.device.DeviceReport;
 import io.sluice.common.problem.Finding;
 import io.sluice.common.sync.HeartbeatInterval;
 import io.sluice.common.sync.PipeCondition;
@@ -19,6 +21,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +38,11 @@ public final class SimulatedSender {
   private Outcomes outcomes = Outcomes.NONE;
   private List<Finding> findings = List.of();
 
+  /** Null unless it reports devices. It is sent once the receiver has answered with its list. */
+  private ByteBuffer deviceChanges;
+
+  private long serial;
+
   public SimulatedSender(int number) {
     this.number = number;
     settings.put(Directive.Setting.SELECTION, "root.**");
@@ -43,6 +51,16 @@ public final class SimulatedSender {
   /** Sets the problems that the following heartbeats report. */
   public void report(Finding... problems) {
     findings = List.of(problems);
+  }
+
+  /** Reports changes of its devices with one of the following heartbeats. */
+  public void report(List<DeviceEntry> changes) {
+    deviceChanges = DeviceEntry.encode(changes);
+  }
+
+  /** Returns whether the changes of its devices have yet to be sent. */
+  public boolean hasDeviceChanges() {
+    return deviceChanges != null && deviceChanges.hasRemaining();
   }
 
   /** Returns whether a receiver has changed this attribute. */
@@ -80,6 +98,14 @@ public final class SimulatedSender {
     FrameEncoder.write(
         new Frame.Status(new SenderStatus("root.**", settings, outcomes, FREE_DISK_BYTES, 0)),
         bytes);
+    if (deviceChanges != null) {
+      ByteBuffer none = ByteBuffer.allocate(0);
+      boolean due = serial != 0 && hasDeviceChanges();
+      serial += due ? 1 : 0;
+      FrameEncoder.write(
+          new Frame.Devices(new DeviceReport(1, serial, due ? deviceChanges : none)), bytes);
+      deviceChanges = due ? none : deviceChanges;
+    }
     FrameEncoder.write(new Frame.Problems(System.currentTimeMillis(), 0, findings), bytes);
     FrameEncoder.write(
         new Frame.Heartbeat(new PipeCondition(PipeCondition.State.CURRENT, "", backlog)), bytes);
@@ -97,6 +123,8 @@ public final class SimulatedSender {
           throw new IOException("the receiver refused a heartbeat: " + refused.text());
         } else if (frame instanceof Frame.Directives directives) {
           directives.open().forEach(this::apply);
+        } else if (frame instanceof Frame.DeviceList list) {
+          serial = list.known().serial();
         } else if (frame == null) {
           int count = socket.getInputStream().read(buffer);
           if (count < 0) {

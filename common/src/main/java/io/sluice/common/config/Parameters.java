@@ -208,7 +208,7 @@ public final class Parameters {
           Parameter.longInteger(1_000, 1L << 40),
           "120000",
           AT_LOAD_CONFIGURATION,
-          "SHOW PROBLEMS lists an edge whose points have stopped arriving, or whose backlog has not shrunk, for this long. An edge whose points arrive less often gets three times its usual pause.");
+          "SHOW PROBLEMS lists a device that has delivered no readings, or an edge whose backlog has not shrunk, for this long. A device that delivers less often gets at least three times its usual pause.");
   public static final Parameter<Long> BACKUP_AGE_MS_MAX =
       listed(
           "backup_age_max_in_ms",

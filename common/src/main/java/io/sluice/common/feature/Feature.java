@@ -60,7 +60,8 @@ public enum Feature {
   RANGED_COMPARISONS(6, "a time range in VERIFY SENDERS and REPAIR SENDERS"),
   COMPACT_FILES(6, "compact data files"),
   HELD_VALUES(6, "HOLD, and the windows and functions that came with it"),
-  SAVED_VIEWS(6, "saved views");
+  SAVED_VIEWS(6, "saved views"),
+  WATCHED_DEVICES(6, "watched devices, working hours and the history of problems");
 
   private final int level;
   private final String description;

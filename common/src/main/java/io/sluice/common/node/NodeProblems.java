@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * to the leading ConfigNode and to the receivers of pipes. Thread-safe.
  */
 public final class NodeProblems {
-  private final Map<ProblemCode, Finding> own = new ConcurrentSkipListMap<>();
+  private final Map<ProblemCode, List<Finding>> own = new ConcurrentSkipListMap<>();
   private volatile OfCluster cluster = new OfCluster(List.of(), 0);
 
   /**
@@ -24,7 +24,7 @@ public final class NodeProblems {
 
   /** Sets a problem, which stands until it is replaced or cleared. */
   public void report(ProblemCode code, String text) {
-    own.put(code, new Finding(code, text));
+    own.put(code, List.of(new Finding(code, text)));
   }
 
   /** Ends a problem, if it stands. */
@@ -37,18 +37,27 @@ public final class NodeProblems {
     text.ifPresentOrElse(found -> report(code, found), () -> clear(code));
   }
 
+  /** Replaces the parts of a problem. Without any, it ends. */
+  public void setParts(ProblemCode code, List<String> texts) {
+    if (texts.isEmpty()) {
+      clear(code);
+    } else {
+      own.put(code, texts.stream().map(text -> new Finding(code, text)).toList());
+    }
+  }
+
   public boolean has(ProblemCode code) {
     return own.containsKey(code);
   }
 
   /** Returns what the components of this node have reported. */
   public List<Finding> findings() {
-    return List.copyOf(own.values());
+    return own.values().stream().flatMap(List::stream).toList();
   }
 
   /** Returns the findings as the Cause columns show them. */
   public List<String> messages() {
-    return own.values().stream().flatMap(finding -> finding.asCause().stream()).toList();
+    return findings().stream().flatMap(finding -> finding.asCause().stream()).toList();
   }
 
   public OfCluster cluster() {

@@ -24,11 +24,18 @@ public record Finding(ProblemCode code, String text) {
         .sanitized();
   }
 
-  /** Returns the first finding of each code, in order. */
+  /** Returns the first finding of each code and part, in order. */
   public static List<Finding> distinct(Stream<Finding> findings) {
-    Map<ProblemCode, Finding> first = new LinkedHashMap<>();
-    findings.forEachOrdered(finding -> first.putIfAbsent(finding.code, finding));
+    Map<String, Finding> first = new LinkedHashMap<>();
+    findings.forEachOrdered(finding -> first.putIfAbsent(finding.code + finding.part(), finding));
     return List.copyOf(first.values());
+  }
+
+  /**
+   * Returns what distinguishes findings of a code that {@linkplain ProblemCode#hasParts has parts}.
+   */
+  public String part() {
+    return code.hasParts() ? Integer.toHexString(text.hashCode()) : "";
   }
 
   /** Returns this finding with a text of one line and of limited length. */

@@ -1,5 +1,6 @@
 package io.sluice.common.problem;
 
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -36,13 +37,31 @@ public enum ProblemCode {
       Severity.CRITICAL,
       InCause.NONE,
       10,
-      "Check the sensors, their collector and the selection of the pipe. If such pauses are normal, raise sender_pause_max_in_ms."),
+      "Run SHOW SENDER DEVICES, and check the sensors, their collector and the selection of the pipe. If the site rests on purpose, run CREATE WORKING HOURS."),
+  DEVICE_STOPPED(
+      Origin.OBSERVER,
+      Severity.CRITICAL,
+      InCause.NONE,
+      10,
+      "Check the devices, their clocks and their connection to the edge. SHOW SENDER DEVICES lists them all. If they rest on purpose, run CREATE WORKING HOURS. If they are gone, run RETIRE DEVICE with their paths."),
+  SERIES_STOPPED(
+      Origin.OBSERVER,
+      Severity.CRITICAL,
+      InCause.NONE,
+      10,
+      "Check the sensors, and whether the device has changed its messages. SHOW SENDER DEVICES lists all series. If they are gone, run RETIRE DEVICE with their paths."),
   DATABASE_STOPPED(
       Origin.OBSERVER,
       Severity.WARNING,
       InCause.NONE,
       45,
-      "Check the sensors and the collector of the database. If it is no longer in use, run DROP SENDER, which resets this check."),
+      "Check the sensors and the collector of the database. If it is no longer in use, run RETIRE DEVICE with its path."),
+  WATCH_LIMIT(
+      Origin.NODE,
+      Severity.WARNING,
+      InCause.NONE,
+      60,
+      "Narrow the selection of the pipe, or run RETIRE DEVICE for devices that are gone. All points are still stored and sent."),
   BACKLOG(
       Origin.OBSERVER,
       Severity.WARNING,
@@ -184,6 +203,12 @@ public enum ProblemCode {
       InCause.NONE,
       10,
       "Correct the client. The file node.log of that node names the series and the cause. For an edge, run INSPECT SENDERS name NODE_LOG."),
+  RESTARTING(
+      Origin.NODE,
+      Severity.CRITICAL,
+      InCause.NONE,
+      10,
+      "Check the power supply and the memory of the machine, and read its node.log. For an edge, run INSPECT SENDERS name NODE_LOG."),
   DATA_LOST(
       Origin.NODE,
       Severity.CRITICAL,
@@ -354,6 +379,18 @@ public enum ProblemCode {
       InCause.LABELLED,
       30,
       "Read LastError in SHOW CONTINUOUS QUERIES, and correct the query or the privileges of its user. For a query from the cloud, run INSPECT SENDERS name CONTINUOUS_QUERIES."),
+  SUMMARY_SKIPPED(
+      Origin.CLUSTER,
+      Severity.CRITICAL,
+      InCause.NONE,
+      10,
+      "Make the TTL longer than the window, or compute long windows from shorter ones. Skipped in SHOW CONTINUOUS QUERIES has the details. For a query from the cloud, run INSPECT SENDERS name CONTINUOUS_QUERIES."),
+  SUMMARY_EMPTY(
+      Origin.CLUSTER,
+      Severity.WARNING,
+      InCause.NONE,
+      120,
+      "Correct the paths of the query, which at an edge have no prefix, or drop it."),
   DEFAULT_PASSWORD(
       Origin.CLUSTER, Severity.WARNING, InCause.NONE, 60, "Run ALTER USER root SET PASSWORD."),
   OTHER(
@@ -439,33 +476,22 @@ public enum ProblemCode {
     return this == UNREACHABLE || this == TRANSFER || this == BACKLOG;
   }
 
+  /** Returns whether a subject can have several of these problems, each with its own text. */
+  public boolean hasParts() {
+    return this == WRITES_REJECTED;
+  }
+
   /**
-   * Returns the problems of the same subject that can cause this one. They are all critical, so
-   * that no warning hides an outage.
+   * Returns the problems of the same subject that can cause this one, or that include it. No
+   * warning hides the outage of a device.
    */
   public Set<ProblemCode> causes() {
     return switch (this) {
-      case DATA_STOPPED, DATABASE_STOPPED -> {
-        Set<ProblemCode> causes =
-            EnumSet.of(
-                SILENT,
-                REFUSED,
-                PIPE_STOPPED,
-                DATA_STOPPED,
-                CONFLICT,
-                SOURCE,
-                SELECTION,
-                BUDGET_USED,
-                PAUSED,
-                READ_ONLY,
-                WRITES_REJECTED,
-                MQTT_BROKER,
-                COLLECTOR_DOWN,
-                NO_CONFIG_NODE,
-                REGION_UNAVAILABLE);
-        causes.remove(this);
-        yield causes;
-      }
+      case DATA_STOPPED -> outages();
+      case DATABASE_STOPPED -> with(outages(), DATA_STOPPED, DEVICE_STOPPED);
+      case DEVICE_STOPPED -> with(failedWrites(), DATA_STOPPED);
+      case SERIES_STOPPED -> EnumSet.of(WRITES_REJECTED, COLLECTOR_VARIABLES);
+      case COLLECTOR_GAP -> EnumSet.of(RESTARTING);
       case BACKLOG -> EnumSet.of(SOURCE);
       case SOURCE -> EnumSet.of(CORRUPT_FILE);
       case WRITES_REJECTED, CONTINUOUS_QUERY, MQTT_BROKER, COLLECTOR_DOWN ->
@@ -478,5 +504,34 @@ public enum ProblemCode {
       case CERTIFICATE, TIMESTAMPS -> EnumSet.of(CLOCK);
       default -> Set.of();
     };
+  }
+
+  private static Set<ProblemCode> failedWrites() {
+    return EnumSet.of(
+        READ_ONLY,
+        WRITES_REJECTED,
+        MQTT_BROKER,
+        COLLECTOR_DOWN,
+        NO_CONFIG_NODE,
+        REGION_UNAVAILABLE);
+  }
+
+  private static Set<ProblemCode> outages() {
+    return with(
+        failedWrites(),
+        SILENT,
+        REFUSED,
+        PIPE_STOPPED,
+        CONFLICT,
+        SOURCE,
+        SELECTION,
+        BUDGET_USED,
+        PAUSED,
+        SUMMARY_SKIPPED);
+  }
+
+  private static Set<ProblemCode> with(Set<ProblemCode> codes, ProblemCode... more) {
+    Collections.addAll(codes, more);
+    return codes;
   }
 }

@@ -1,14 +1,12 @@
 package io.sluice.common.sync;
 
-import java.time.DayOfWeek;
+import io.sluice.common.time.WeeklyRange;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -33,35 +31,16 @@ public record RateSchedule(List<Entry> entries) {
   /** Two weeks, because daylight saving time can skip a weekly entry once. */
   private static final int SEARCHED_MINUTES = 15 * MINUTES_PER_DAY;
 
-  private static final List<String> DAYS = List.of("mon", "tue", "wed", "thu", "fri", "sat", "sun");
-  private static final Pattern ENTRY =
-      Pattern.compile("([a-z][a-z, -]*?) +([\\d:]+) *- *([\\d:]+) +(\\S+)");
-  private static final Pattern TIME = Pattern.compile("([01]?\\d|2[0-4])(?::([0-5]\\d))?");
+  private static final Pattern ENTRY = Pattern.compile(WeeklyRange.SYNTAX + " +(\\S+)");
 
-  /**
-   * One range of time and its rate.
-   *
-   * @param days the days on which the range begins
-   * @param endMinute exclusive; on the next day if it is less than {@code startMinute}
-   */
-  public record Entry(Set<DayOfWeek> days, int startMinute, int endMinute, long bytesPerSecond) {
-    private boolean covers(LocalDateTime time) {
-      int minute = time.getHour() * 60 + time.getMinute();
-      if (minute >= startMinute) {
-        return days.contains(time.getDayOfWeek())
-            && (minute < endMinute || endMinute < startMinute);
-      }
-      return endMinute < startMinute
-          && minute < endMinute
-          && days.contains(time.getDayOfWeek().minus(1));
-    }
-  }
+  /** One range of time and its rate. */
+  public record Entry(WeeklyRange range, long bytesPerSecond) {}
 
   /** Returns the rate at a time, or {@code otherwise} if no entry covers that time. */
   public long rateAt(long timeMs, ZoneId zone, long otherwise) {
     LocalDateTime local = LocalDateTime.ofInstant(Instant.ofEpochMilli(timeMs), zone);
     for (Entry entry : entries) {
-      if (entry.covers(local)) {
+      if (entry.range().covers(local)) {
         return entry.bytesPerSecond();
       }
     }
@@ -108,50 +87,8 @@ public record RateSchedule(List<Entry> entries) {
       throw new IllegalArgumentException(
           "an entry does not consist of days, hours and a rate. Use entries such as 'mon-fri 08-18 8000; sat,sun 00-24 pause'");
     }
-    int start = minute(parts.group(2));
-    int end = minute(parts.group(3));
-    if (start == end || start == MINUTES_PER_DAY) {
-      throw new IllegalArgumentException(
-          "the range %s-%s is empty or begins at 24. Use 00-24 for a whole day"
-              .formatted(parts.group(2), parts.group(3)));
-    }
-    return new Entry(days(parts.group(1)), start, end, rate(parts.group(4)));
-  }
-
-  private static Set<DayOfWeek> days(String list) {
-    Set<DayOfWeek> days = EnumSet.noneOf(DayOfWeek.class);
-    for (String range : (list.equals("daily") ? "mon-sun" : list).split(",", -1)) {
-      String[] ends = range.split("-", 2);
-      DayOfWeek last = day(ends[ends.length - 1]);
-      for (DayOfWeek day = day(ends[0]); day != last; day = day.plus(1)) {
-        days.add(day);
-      }
-      days.add(last);
-    }
-    return Set.copyOf(days);
-  }
-
-  private static DayOfWeek day(String name) {
-    int index = DAYS.indexOf(name.strip());
-    if (index < 0) {
-      throw new IllegalArgumentException(
-          "'" + name.strip() + "' is not a day. Use " + String.join(", ", DAYS) + " or daily");
-    }
-    return DayOfWeek.of(index + 1);
-  }
-
-  private static int minute(String time) {
-    Matcher parts = TIME.matcher(time);
-    if (parts.matches()) {
-      int minute =
-          Integer.parseInt(parts.group(1)) * 60
-              + (parts.group(2) == null ? 0 : Integer.parseInt(parts.group(2)));
-      if (minute <= MINUTES_PER_DAY) {
-        return minute;
-      }
-    }
-    throw new IllegalArgumentException(
-        "'" + time + "' is not a time of day. Use a time from 00 to 24, such as 08 or 17:30");
+    return new Entry(
+        WeeklyRange.parse(parts.group(1), parts.group(2), parts.group(3)), rate(parts.group(4)));
   }
 
   private static long rate(String text) {

@@ -1,5 +1,6 @@
 package io.sluice.common.value;
 
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInput;
@@ -12,6 +13,8 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.InflaterInputStream;
 
 /**
  * Writes and reads the fields of a record. The containing format has the version and the checksum.
@@ -49,6 +52,48 @@ public final class Fields {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Returns the bytes that a writer produces, as a zlib stream. */
+  public static ByteBuffer compress(Writer writer) {
+    var bytes = new ByteArrayOutputStream();
+    try (var out =
+        new DataOutputStream(new BufferedOutputStream(new DeflaterOutputStream(bytes)))) {
+      writer.write(out);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return ByteBuffer.wrap(bytes.toByteArray());
+  }
+
+  /** Returns the content of a zlib stream, which ends after {@code bytesMax} at the latest. */
+  public static DataInput decompress(ByteBuffer compressed, int bytesMax) throws IOException {
+    try (var inflated = new InflaterInputStream(new ByteArrayInputStream(bytesOf(compressed)))) {
+      return new DataInputStream(new ByteArrayInputStream(inflated.readNBytes(bytesMax)));
+    }
+  }
+
+  /** Copies the remaining bytes without consuming them. */
+  public static byte[] bytesOf(ByteBuffer buffer) {
+    byte[] bytes = new byte[buffer.remaining()];
+    buffer.duplicate().get(bytes);
+    return bytes;
+  }
+
+  /** Writes the remaining bytes after their number, without consuming them. */
+  public static void writeBytes(DataOutput out, ByteBuffer bytes) throws IOException {
+    out.writeInt(bytes.remaining());
+    out.write(bytesOf(bytes));
+  }
+
+  public static ByteBuffer readBytes(DataInput in, int bytesMax) throws IOException {
+    int length = in.readInt();
+    if (length < 0 || length > bytesMax) {
+      throw new IOException("a field has " + length + " bytes, but the limit is " + bytesMax);
+    }
+    byte[] bytes = new byte[length];
+    in.readFully(bytes);
+    return ByteBuffer.wrap(bytes);
   }
 
   public static void writeTexts(DataOutput out, Collection<String> texts) throws IOException {

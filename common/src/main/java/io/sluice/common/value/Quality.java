@@ -30,6 +30,16 @@ public final class Quality {
         : measurement + SUFFIX;
   }
 
+  /** Reverses {@link #measurementOf}. Returns an empty text for any other measurement. */
+  public static String subjectOf(String measurement) {
+    if (measurement.endsWith(SUFFIX + "`")) {
+      return measurement.substring(0, measurement.length() - SUFFIX.length() - 1) + "`";
+    }
+    return measurement.endsWith(SUFFIX)
+        ? measurement.substring(0, measurement.length() - SUFFIX.length())
+        : "";
+  }
+
   /** Returns whether a measurement is one of these series. */
   public static boolean isReserved(String measurement) {
     return measurement.equals(ONLINE)

@@ -20,6 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +33,10 @@ final class ClusterSurvey {
   private final int self;
   private final NodeHealth health;
   private final StuckMoves moves;
-  private final ScheduledBackups backups;
+
+  /** The findings of the backups and of the continuous queries. */
+  private final Supplier<Stream<Finding>> duties;
+
   private volatile List<Finding> forReceivers = List.of();
 
   ClusterSurvey(
@@ -39,12 +44,12 @@ final class ClusterSurvey {
       int self,
       NodeHealth health,
       StuckMoves moves,
-      ScheduledBackups backups) {
+      Supplier<Stream<Finding>> duties) {
     this.group = group;
     this.self = self;
     this.health = health;
     this.moves = moves;
-    this.backups = backups;
+    this.duties = duties;
   }
 
   /** Returns the problems that no DataNode knows of, so that the pipes can report them. */
@@ -82,7 +87,7 @@ final class ClusterSurvey {
     } else {
       survey.unknown(cluster, ProblemCode.Origin.CLUSTER);
     }
-    backups.findings().forEach(finding -> observe.accept(cluster, finding));
+    duties.get().forEach(finding -> observe.accept(cluster, finding));
     moves.finding().ifPresent(finding -> observe.accept(cluster, finding));
     for (Pipe pipe : image.pipes().shownPipes()) {
       if (pipe.status() == Pipe.Status.STOP) {

@@ -3,6 +3,8 @@ package io.sluice.confignode.controller;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.common.continuous.QueryProgress;
 import io.sluice.common.feature.Feature;
+import io.sluice.common.problem.Finding;
+import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.rpc.ContinuousQueryRun;
 import io.sluice.common.rpc.ContinuousQueryRunResp;
 import io.sluice.common.rpc.Status;
@@ -15,7 +17,10 @@ import io.sluice.confignode.core.command.ContinuousQueryCommand;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ContinuousQuery;
 import io.sluice.confignode.core.metadata.DataNodeMember;
+import io.sluice.confignode.core.metadata.Problem;
+import io.sluice.confignode.core.metadata.Subject;
 import io.sluice.confignode.raft.NotLeadingException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +31,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.thrift.TException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,6 +64,12 @@ final class ContinuousQueryRuns implements AutoCloseable {
   private final WallClock wallClock;
   private final Set<String> running = ConcurrentHashMap.newKeySet();
   private final Map<String, Trouble> troubled = new ConcurrentHashMap<>();
+
+  /**
+   * Why the latest run of each query has stored nothing, by generation, if it has run in this term.
+   */
+  private final Map<Long, Optional<Finding>> outcomes = new ConcurrentHashMap<>();
+
   private final ContinuousQueryOrder order = new ContinuousQueryOrder();
   private final ContinuousQueryMeters meters;
   private Set<String> metered = Set.of();
@@ -112,6 +124,28 @@ final class ContinuousQueryRuns implements AutoCloseable {
         failures.firstKey() + others + " fails: " + failures.get(failures.firstKey()));
   }
 
+  /**
+   * Returns why queries store no results. Those that have not run in this term keep their stored
+   * problems.
+   */
+  List<Finding> findings() {
+    ClusterImage now = image.get();
+    List<Finding> findings = new ArrayList<>();
+    for (ContinuousQuery query : now.continuousQueries().values()) {
+      outcomes.getOrDefault(query.generation(), storedFinding(now, query)).ifPresent(findings::add);
+    }
+    return findings;
+  }
+
+  private static Optional<Finding> storedFinding(ClusterImage image, ContinuousQuery query) {
+    return Stream.of(ProblemCode.SUMMARY_SKIPPED, ProblemCode.SUMMARY_EMPTY)
+        .map(code -> image.problems().memos().get(Problem.key(Subject.cluster(image), code)))
+        .filter(Problem.class::isInstance)
+        .map(stored -> ((Problem) stored).finding())
+        .filter(finding -> finding.text().contains("query " + query.name() + " "))
+        .findFirst();
+  }
+
   /** Begins what is due. Does not wait. */
   synchronized void tick() {
     ClusterImage now = image.get();
@@ -120,6 +154,12 @@ final class ContinuousQueryRuns implements AutoCloseable {
     }
     Set<String> names = now.continuousQueries().keySet();
     troubled.keySet().retainAll(names);
+    outcomes
+        .keySet()
+        .retainAll(
+            now.continuousQueries().values().stream()
+                .map(ContinuousQuery::generation)
+                .collect(Collectors.toSet()));
     if (!metered.equals(names)) {
       metered = Set.copyOf(names);
       order.retain(names);
@@ -246,6 +286,10 @@ final class ContinuousQueryRuns implements AutoCloseable {
       if (status.getCode() != StatusCode.SUCCESS) {
         throw new StatusException(status.getCode(), status.getMessage());
       }
+      outcomes.put(
+          query.generation(),
+          Optional.ofNullable(answer.getFinding())
+              .map(found -> Finding.received(found.getCode(), found.getText())));
       if (answer.isSetSources()) {
         order.learn(query.name(), answer.getSources(), answer.getTargets());
       }

@@ -1,6 +1,8 @@
 package io.sluice.confignode.controller;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.common.config.Parameter;
+import io.sluice.common.config.Parameters;
 import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.feature.FeatureLevels;
@@ -42,6 +44,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -215,18 +218,25 @@ public final class LeaderTasks implements AutoCloseable {
             FIRST_ROUND_MS_MAX);
     this.pipeHealth = new PipeHealthCheck(health, calls, workers, wallClock);
 
+    Parameter<Long> pause = Parameters.SENDER_PAUSE_MS_MAX;
     this.senders =
         new SenderMonitor(
-            group::image, command -> decider.submit(command, term), registry, clock, wallClock);
+            group::image,
+            command -> decider.submit(command, term),
+            () ->
+                Long.parseLong(
+                    options.settings().get().getOrDefault(pause.key(), pause.defaultText())),
+            registry,
+            clock,
+            wallClock);
     this.problems =
         new ProblemWatch(
             group,
             self,
             health,
             balancer,
-            backups,
+            () -> Stream.concat(backups.findings().stream(), continuousQueries.findings().stream()),
             senders,
-            options.settings(),
             new ProblemMonitor(
                 group::image, command -> decider.submit(command, term), registry, clock, wallClock),
             clock,

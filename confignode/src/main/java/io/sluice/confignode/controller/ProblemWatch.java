@@ -1,7 +1,6 @@
 package io.sluice.confignode.controller;
 
-import io.sluice.common.config.Parameter;
-import io.sluice.common.config.Parameters;
+import io.sluice.common.feature.Feature;
 import io.sluice.common.problem.Finding;
 import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.thread.Lane;
@@ -15,9 +14,9 @@ import io.sluice.confignode.problems.ProblemMonitor;
 import io.sluice.confignode.raft.MetadataGroup;
 import io.sluice.confignode.senders.SenderMonitor;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Surveys the cluster and its senders regularly during one term, for the {@link ProblemMonitor}.
@@ -33,7 +32,6 @@ public final class ProblemWatch implements AutoCloseable {
   private final NodeHealth health;
   private final Balancer balancer;
   private final SenderMonitor senders;
-  private final Supplier<Map<String, String>> settings;
   private final ProblemMonitor monitor;
   private final MonotonicClock clock;
   private final WallClock wallClock;
@@ -45,9 +43,8 @@ public final class ProblemWatch implements AutoCloseable {
       int self,
       NodeHealth health,
       Balancer balancer,
-      ScheduledBackups backups,
+      Supplier<Stream<Finding>> duties,
       SenderMonitor senders,
-      Supplier<Map<String, String>> settings,
       ProblemMonitor monitor,
       MonotonicClock clock,
       WallClock wallClock) {
@@ -55,7 +52,6 @@ public final class ProblemWatch implements AutoCloseable {
     this.health = health;
     this.balancer = balancer;
     this.senders = senders;
-    this.settings = settings;
     this.monitor = monitor;
     this.clock = clock;
     this.wallClock = wallClock;
@@ -68,7 +64,7 @@ public final class ProblemWatch implements AutoCloseable {
     this.moves =
         new StuckMoves(
             stored instanceof Problem stuck ? Optional.of(stuck.finding()) : Optional.empty());
-    this.cluster = new ClusterSurvey(group, self, health, moves, backups);
+    this.cluster = new ClusterSurvey(group, self, health, moves, duties);
   }
 
   void start() {
@@ -83,12 +79,11 @@ public final class ProblemWatch implements AutoCloseable {
 
   /** Brings the monitor up to date. */
   public synchronized void survey() {
-    var survey = new Survey(wallClock.nowMs());
+    var survey =
+        new Survey(
+            wallClock.nowMs(), group.image().featureLevel() >= Feature.WATCHED_DEVICES.level());
     cluster.run(survey);
-    Parameter<Long> pause = Parameters.SENDER_PAUSE_MS_MAX;
-    List<ProblemMemo> flows =
-        senders.survey(
-            survey, Long.parseLong(settings.get().getOrDefault(pause.key(), pause.defaultText())));
+    List<ProblemMemo> flows = senders.survey(survey);
     monitor.update(survey, flows, !health.up(group.image().nodes().dataNodes().keySet()).isEmpty());
   }
 

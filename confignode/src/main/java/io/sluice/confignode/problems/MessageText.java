@@ -1,5 +1,6 @@
 package io.sluice.confignode.problems;
 
+import io.sluice.common.problem.Names;
 import io.sluice.common.problem.ProblemCode;
 import io.sluice.confignode.core.metadata.Problem;
 import io.sluice.confignode.core.metadata.ProblemMemo.Notice;
@@ -46,20 +47,12 @@ final class MessageText {
   }
 
   private static String names(List<Notice> group) {
-    var names = new StringJoiner(", ");
-    for (int i = 0; i < group.size(); i++) {
-      if (names.length() > NAMES_CHARS_MAX) {
-        return names + " and " + (group.size() - i) + " more";
-      }
-      names.add(group.get(i).problem().subject().name());
-    }
-    return names.toString();
+    return Names.list(
+        group.stream().map(notice -> notice.problem().subject().name()).distinct().toList(),
+        NAMES_CHARS_MAX);
   }
 
   private static String details(List<Notice> group) {
-    if (group.get(0).told()) {
-      return "";
-    }
     List<Problem> problems = group.stream().map(Notice::problem).toList();
     boolean same = problems.stream().map(Problem::finding).distinct().count() == 1;
     String texts =
@@ -69,6 +62,10 @@ final class MessageText {
                 .limit(TEXTS_MAX)
                 .map(problem -> problem.subject().name() + ": " + problem.finding().text())
                 .collect(Collectors.joining("; "));
+    if (group.get(0).told()) {
+      // Other parts of the same problem may still stand.
+      return problems.get(0).part().isEmpty() ? "" : "\nWas: " + texts;
+    }
     long sinceMs = problems.stream().mapToLong(Problem::sinceMs).min().orElseThrow();
     return "\nSince: "
         + Instant.ofEpochSecond(sinceMs / 1_000)

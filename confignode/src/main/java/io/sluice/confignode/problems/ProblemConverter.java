@@ -1,17 +1,22 @@
 package io.sluice.confignode.problems;
 
+import io.sluice.common.path.PathPattern;
 import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.problem.WebhookFormat;
 import io.sluice.common.rpc.FindingInfo;
 import io.sluice.common.rpc.ProblemInfo;
 import io.sluice.common.rpc.SilenceInfo;
 import io.sluice.common.rpc.WebhookInfo;
+import io.sluice.common.rpc.WorkingHoursInfo;
 import io.sluice.common.sync.NamePattern;
+import io.sluice.common.time.WeeklyHours;
 import io.sluice.confignode.core.metadata.Problem;
 import io.sluice.confignode.core.metadata.Silence;
 import io.sluice.confignode.core.metadata.Subject;
 import io.sluice.confignode.core.metadata.Webhook;
+import io.sluice.confignode.core.metadata.WorkingHours;
 import java.net.URI;
+import java.time.ZoneId;
 import java.util.OptionalLong;
 
 /** Converts between problems, webhooks and silences and the structs of {@code cluster.thrift}. */
@@ -68,6 +73,28 @@ public final class ProblemConverter {
         new NamePattern(info.getSubjects()),
         info.getCode(),
         info.getUntilMs(),
+        info.getCreator());
+  }
+
+  public static WorkingHoursInfo info(WorkingHours rule) {
+    return new WorkingHoursInfo(
+        rule.name(),
+        rule.senders(),
+        rule.devices().stream().map(PathPattern::toString).toList(),
+        rule.hours().text(),
+        rule.hours().zone().getId(),
+        rule.pauseMs(),
+        rule.creator());
+  }
+
+  public static WorkingHours workingHours(WorkingHoursInfo info, long nowMs) {
+    return new WorkingHours(
+        info.getName(),
+        info.getSenders(),
+        info.getDevices().stream().map(PathPattern::parse).toList(),
+        new WeeklyHours(info.getHours(), ZoneId.of(info.getZone())),
+        info.getPauseMs(),
+        nowMs,
         info.getCreator());
   }
 }

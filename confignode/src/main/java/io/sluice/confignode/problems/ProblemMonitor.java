@@ -21,6 +21,7 @@ import io.sluice.confignode.core.metadata.ProblemsImage;
 import io.sluice.confignode.core.metadata.Subject;
 import io.sluice.confignode.core.metadata.Webhook;
 import io.sluice.confignode.core.problem.Outbox;
+import io.sluice.confignode.core.problem.ProblemHistory;
 import io.sluice.confignode.core.problem.ProblemTracker;
 import io.sluice.confignode.core.problem.Survey;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -49,6 +51,7 @@ public final class ProblemMonitor implements AutoCloseable {
   private final MonotonicClock clock;
   private final WallClock wallClock;
   private final ProblemTracker tracker;
+  private final ProblemHistory history;
   private final ProblemMeters meters;
   private final WebhookClient client = new WebhookClient();
   private final Lane requests = Lane.of("webhook", ProblemCommand.WEBHOOKS_MAX, Lane.UNLIMITED);
@@ -83,6 +86,7 @@ public final class ProblemMonitor implements AutoCloseable {
     this.clock = clock;
     this.wallClock = wallClock;
     this.tracker = new ProblemTracker(image.get().problems().memos(Problem.class), clock.nowMs());
+    this.history = new ProblemHistory(image.get().problems().memos(ProblemMemo.Ended.class));
     this.meters = new ProblemMeters(registry);
   }
 
@@ -108,7 +112,7 @@ public final class ProblemMonitor implements AutoCloseable {
         survey.unknown(webhook.subject(), ProblemCode.Origin.OBSERVER);
       }
     }
-    tracker.update(survey, nowMs);
+    tracker.update(survey, nowMs).forEach(history::add);
     rows =
         tracker.listed().stream()
             .map(
@@ -179,9 +183,12 @@ public final class ProblemMonitor implements AutoCloseable {
     if (!saving.isDone() || image.get().featureLevel() < Feature.PROBLEMS.level()) {
       return;
     }
-    List<ProblemMemo> memos = new ArrayList<>(flows);
-    memos.addAll(tracker.confirmed());
+    List<ProblemMemo> memos = new ArrayList<>(tracker.confirmed());
     endpoints.values().forEach(endpoint -> memos.addAll(endpoint.outbox.notices()));
+    if (image.get().featureLevel() >= Feature.WATCHED_DEVICES.level()) {
+      memos.addAll(history.entries());
+    }
+    memos.addAll(flows);
     saving =
         CompletableFuture.allOf(
                 ProblemCommand.SaveMemos.of(memos, image.get().problems().memos()).stream()
@@ -198,6 +205,16 @@ public final class ProblemMonitor implements AutoCloseable {
   /** Returns the rows of SHOW PROBLEMS as of the latest update. */
   public synchronized List<ProblemInfo> list() {
     return rows;
+  }
+
+  /** Returns the rows of SHOW PROBLEM HISTORY. */
+  public synchronized List<ProblemInfo> history() {
+    return history.entries().stream()
+        .map(
+            ended ->
+                ProblemConverter.info(ended.problem(), OptionalLong.empty())
+                    .setEndedMs(ended.endedMs()))
+        .toList();
   }
 
   /** Returns a row of SHOW WEBHOOKS. */

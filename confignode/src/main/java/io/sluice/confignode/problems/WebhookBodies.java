@@ -123,6 +123,9 @@ record WebhookBodies(String cluster, long nowMs) {
         .put("kind", subject.kind().name().toLowerCase(Locale.ROOT))
         .put("name", subject.name())
         .put("id", subject.id());
+    if (!problem.part().isEmpty()) {
+      alert.withObjectProperty("labels").put("part", problem.part());
+    }
     alert.withObjectProperty("annotations").put("description", problem.code().remedy());
     return alert;
   }

@@ -15,27 +15,42 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Finds the problems of all senders. */
 record FleetSurvey(
-    ClusterImage image, SenderTable table, SenderHistories histories, SenderDirectives directives) {
+    ClusterImage image,
+    SenderTable table,
+    SenderHistories histories,
+    SenderDirectives directives,
+    FleetDevices devices) {
   /** Adds the problems, and returns what the next leader needs to know about the flows. */
   List<ProblemMemo> run(Survey survey, long pauseMsMax) {
     List<ProblemMemo> flows = new ArrayList<>();
     Map<String, Subject> edges = new HashMap<>();
     for (TrackedSender tracked : table.tracked().values()) {
       Sender row = tracked.snapshot();
-      if (row.retired() || image.revocations().containsKey(row.profile().clusterId())) {
+      if (row.retired()) {
+        continue;
+      } else if (image.revocations().containsKey(row.profile().clusterId())) {
+        // Its replacement will need them.
+        flows.addAll(tracked.watch().memos(pauseMsMax));
         continue;
       }
       Subject edge =
           edges.computeIfAbsent(
               row.profile().clusterId().toString(), id -> subject(id, row.profile().clusterName()));
-      flows.addAll(
-          tracked
-              .watch()
-              .survey(
-                  survey, edge, row, histories.of(row.key()), tracked.isDescribed(), pauseMsMax));
+      tracked
+          .watch()
+          .survey(
+              survey,
+              edge,
+              row,
+              histories.of(row.key()),
+              tracked.isDescribed(),
+              devices.expectationsOf(tracked),
+              this::databaseOf);
+      flows.addAll(tracked.watch().memos(pauseMsMax));
       String failures = directives.failures(row, survey.epochMs());
       if (!failures.isEmpty()) {
         survey.add(edge, new Finding(ProblemCode.CHANGE_FAILED, failures));
@@ -43,6 +58,15 @@ record FleetSurvey(
     }
     addRefusedPeers(survey, edges);
     return flows;
+  }
+
+  private Optional<String> databaseOf(String path) {
+    for (int end = path.length(); end > 0; end = path.lastIndexOf('.', end - 1)) {
+      if (image.databases().databases().containsKey(path.substring(0, end))) {
+        return Optional.of(path.substring(0, end));
+      }
+    }
+    return Optional.empty();
   }
 
   /**

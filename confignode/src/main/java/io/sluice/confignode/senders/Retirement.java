@@ -4,10 +4,14 @@ import io.sluice.common.config.Parameters;
 import io.sluice.confignode.core.metadata.Pipe;
 import io.sluice.confignode.core.metadata.Sender;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.function.BinaryOperator;
+import java.util.function.ToLongFunction;
 
 /** Hides the rows that have a successor. A hidden row returns if its sender is heard again. */
 final class Retirement {
@@ -25,33 +29,42 @@ final class Retirement {
    * contact of a row, so two senders that were ever in contact at the same time never replace each
    * other. Only a pipe that is known to be dropped is retired in favor of any other pipe of its
    * cluster. An enrolled box is replaced only by a join.
+   *
+   * @param handOver receives each row and its successor before the row is retired
    */
-  static void apply(Collection<TrackedSender> rows, Set<UUID> enrolled) {
+  static void apply(
+      Collection<TrackedSender> rows,
+      Set<UUID> enrolled,
+      BiConsumer<TrackedSender, TrackedSender> handOver) {
     Map<UUID, Long> firstContactMs = new HashMap<>();
     for (TrackedSender row : rows) {
       firstContactMs.merge(row.profile().clusterId(), row.firstContactMs(), Math::min);
     }
     Map<UUID, TrackedSender> newestPipes = new HashMap<>();
-    Map<Site, Long> newestBySite = new HashMap<>();
+    Map<Site, TrackedSender> newestBySite = new HashMap<>();
+    ToLongFunction<TrackedSender> appearedMs = row -> firstContactMs.get(row.profile().clusterId());
     for (TrackedSender row : rows) {
       if (!row.retired() && row.status() != Pipe.Status.DROP) {
         UUID cluster = row.profile().clusterId();
         newestPipes.merge(cluster, row, Retirement::newer);
         if (row.status() == Pipe.Status.RUNNING && isChosen(row.profile().clusterName())) {
-          newestBySite.merge(Site.of(row), firstContactMs.get(cluster), Math::max);
+          newestBySite.merge(
+              Site.of(row), row, BinaryOperator.maxBy(Comparator.comparingLong(appearedMs)));
         }
       }
     }
     for (TrackedSender row : rows) {
       UUID cluster = row.profile().clusterId();
-      long newestMs = newestBySite.getOrDefault(Site.of(row), Long.MIN_VALUE);
+      TrackedSender newest = newestBySite.get(Site.of(row));
+      long newestMs = newest == null ? Long.MIN_VALUE : appearedMs.applyAsLong(newest);
       // The second condition excludes the sender itself if the system clock has been set back.
       boolean replaced =
           newestMs > row.lastContactMs()
               && newestMs > firstContactMs.get(cluster)
               && row.disconnected()
               && !enrolled.contains(cluster);
-      if (replaced || givesWayTo(row, newestPipes.get(cluster))) {
+      if (!row.retired() && (replaced || givesWayTo(row, newestPipes.get(cluster)))) {
+        handOver.accept(row, replaced ? newest : newestPipes.get(cluster));
         row.retire();
       }
     }

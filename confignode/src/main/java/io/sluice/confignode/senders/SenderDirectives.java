@@ -71,7 +71,10 @@ final class SenderDirectives {
     Map<String, ByteBuffer> replies = new HashMap<>();
     int bytes = 0;
     for (SenderContact contact : report.getContacts()) {
-      Optional<Sender> row = contact.isSetReport() ? table.rowOf(contact) : Optional.empty();
+      Optional<Sender> row =
+          contact.isSetReport()
+              ? table.rowOf(contact).map(TrackedSender::snapshot)
+              : Optional.empty();
       if (row.filter(this::isActive).isPresent()) {
         SenderStatus status = Fields.decode(contact.getReport(), ManagementBytes::readStatus);
         histories.reported(row.get().key(), status, index().lastId());

@@ -2,9 +2,11 @@ package io.sluice.confignode.senders;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.common.feature.Feature;
+import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.DirectResp;
 import io.sluice.common.rpc.ProcessReport;
 import io.sluice.common.rpc.ProcessReportResp;
+import io.sluice.common.rpc.SenderDeviceInfo;
 import io.sluice.common.rpc.SenderEvent;
 import io.sluice.common.rpc.SenderInfo;
 import io.sluice.common.rpc.SendersReport;
@@ -35,6 +37,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,6 +60,8 @@ public final class SenderMonitor implements AutoCloseable {
   private final SenderTable table;
   private final SenderHistories histories;
   private final SenderDirectives directives;
+  private final FleetDevices devices;
+  private final LongSupplier pauseMsMax;
   private final ProcessArbiter arbiter;
   private final SavePlan plan;
   private final SenderMeters meters;
@@ -64,10 +69,15 @@ public final class SenderMonitor implements AutoCloseable {
   private CompletableFuture<Void> saving = CompletableFuture.completedFuture(null);
   private long tickedAtMs;
 
-  /** Restores the table from the image, which must include all entries of earlier terms. */
+  /**
+   * Restores the table from the image, which must include all entries of earlier terms.
+   *
+   * @param pauseMsMax returns the pause that every sender and device may make
+   */
   public SenderMonitor(
       Supplier<ClusterImage> image,
       Function<Command, CompletableFuture<?>> decide,
+      LongSupplier pauseMsMax,
       MeterRegistry registry,
       MonotonicClock clock,
       WallClock wallClock) {
@@ -79,13 +89,20 @@ public final class SenderMonitor implements AutoCloseable {
     this.table = new SenderTable(image.get().senders().values(), ROWS_MAX, tickedAtMs);
     this.histories = new SenderHistories(image.get().management().histories());
     this.directives = new SenderDirectives(image, table, histories);
+    this.devices = new FleetDevices(table);
+    this.pauseMsMax = pauseMsMax;
     this.arbiter = new ProcessArbiter(new SecureRandom().nextLong(), ROWS_MAX, tickedAtMs);
     this.plan = new SavePlan(tickedAtMs);
     this.meters = new SenderMeters(registry);
     for (ProblemMemo.Flow flow : image.get().problems().memos(ProblemMemo.Flow.class)) {
       Optional.ofNullable(table.tracked().get(flow.sender()))
-          .ifPresent(row -> row.watch().restore(flow));
+          .ifPresent(row -> row.watch().restore(flow, row.snapshot().activity().lastDataMs()));
     }
+    for (ProblemMemo.Devices list : image.get().problems().memos(ProblemMemo.Devices.class)) {
+      Optional.ofNullable(table.tracked().get(list.sender()))
+          .ifPresent(row -> row.watch().roster().restore(list));
+    }
+    followExpectations();
     expectBoxes();
     meters.update(marked(table.unsorted()));
   }
@@ -95,7 +112,26 @@ public final class SenderMonitor implements AutoCloseable {
     var now = new ClockReading(clock.nowMs(), wallClock.nowMs());
     return new SendersReportResp()
         .setOverwrites(table.report(report, now))
-        .setDirectives(directives.answer(report, now.epochMs()));
+        .setDirectives(directives.answer(report, now.epochMs()))
+        .setDevices(devices.answer(report, now.epochMs()));
+  }
+
+  /** Returns the pause that every sender may make. */
+  private long followExpectations() {
+    long pauseMs = pauseMsMax.getAsLong();
+    table.allowPauses(pauseMs);
+    devices.update(image.get().problems().workingHours().values(), pauseMs);
+    return pauseMs;
+  }
+
+  /** Returns the rows of SHOW SENDER DEVICES. */
+  public synchronized List<SenderDeviceInfo> devices(SenderScope scope) throws StatusException {
+    return devices.list(scope, wallClock.nowMs());
+  }
+
+  /** Runs RETIRE DEVICE, and returns the memos that must be stored. */
+  public synchronized List<ProblemMemo> retire(List<PathPattern> patterns) throws StatusException {
+    return devices.retire(patterns);
   }
 
   /** Applies a DataNode's report of senders' processes, and returns the verdicts. */
@@ -115,8 +151,9 @@ public final class SenderMonitor implements AutoCloseable {
   /**
    * Adds the senders' problems, and returns what the next leader needs to know about their flows.
    */
-  public synchronized List<ProblemMemo> survey(Survey survey, long pauseMsMax) {
-    return new FleetSurvey(image.get(), table, histories, directives).run(survey, pauseMsMax);
+  public synchronized List<ProblemMemo> survey(Survey survey) {
+    return new FleetSurvey(image.get(), table, histories, directives, devices)
+        .run(survey, followExpectations());
   }
 
   /** Returns the command that stores the directives of a statement, with their ID. */

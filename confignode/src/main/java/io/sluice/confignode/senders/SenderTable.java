@@ -1,6 +1,7 @@
 package io.sluice.confignode.senders;
 
 import io.sluice.common.collect.LastUsed;
+import io.sluice.common.config.Parameters;
 import io.sluice.common.rpc.DeviceOverwrite;
 import io.sluice.common.rpc.PipeStatus;
 import io.sluice.common.rpc.RefusedPeer;
@@ -58,6 +59,9 @@ final class SenderTable {
   private long listeningSinceMs;
   private boolean full;
 
+  /** The pause that every sender may make. */
+  private long limitMsMin = Long.parseLong(Parameters.SENDER_PAUSE_MS_MAX.defaultText());
+
   SenderTable(Collection<Sender> stored, int rowsMax, long nowMs) {
     this.rowsMax = rowsMax;
     this.withheld = new LastUsed<>(rowsMax);
@@ -80,7 +84,8 @@ final class SenderTable {
         if (contact.isSetDataAtMs()) {
           row.dataArrived(
               now.minus(report.getNowMs() - contact.getDataAtMs()).epochMs(),
-              contact.getDatabase());
+              contact.getDatabase(),
+              limitMsMin);
         }
         row.takeOverwrite(contact.getChannel(), now.monotonicMs())
             .ifPresent(
@@ -140,17 +145,16 @@ final class SenderTable {
       if (row.heard(contact, at)) {
         refusedPeers.accepted(row);
       }
-      row.watchFlow(at.monotonicMs());
+      row.watchFlow(at);
     }
     return row;
   }
 
   /** Returns the row that has accepted a contact, after {@link #report} has applied it. */
-  Optional<Sender> rowOf(SenderContact contact) {
+  Optional<TrackedSender> rowOf(SenderContact contact) {
     SenderPipe pipe = contact.getPipe();
     return Optional.ofNullable(rows.get(Sender.key(pipe.getClusterId(), pipe.getName())))
-        .filter(row -> !row.isImpersonatedBy(contact))
-        .map(TrackedSender::snapshot);
+        .filter(row -> !row.isImpersonatedBy(contact));
   }
 
   private void addRefused(SendersReport report, ClockReading now) {
@@ -196,6 +200,10 @@ final class SenderTable {
     }
   }
 
+  void allowPauses(long pauseMs) {
+    limitMsMin = pauseMs;
+  }
+
   /** Restarts all time-outs, because senders could not have been heard until now. */
   void notListening(long nowMs) {
     listeningSinceMs = nowMs;
@@ -205,7 +213,17 @@ final class SenderTable {
   void advance(long nowMs) {
     rows.values().forEach(row -> row.advance(nowMs, listeningSinceMs));
     refusedPeers.advance(nowMs);
-    Retirement.apply(rows.values(), enrolled);
+    Retirement.apply(
+        rows.values(),
+        enrolled,
+        (row, successor) ->
+            successor
+                .watch()
+                .succeed(
+                    row.watch(),
+                    row.profile().clusterId().equals(successor.profile().clusterId()),
+                    successor.lastContactMs(),
+                    limitMsMin));
     full = full && rows.values().stream().noneMatch(TrackedSender::retired);
   }
 
@@ -290,7 +308,9 @@ final class SenderTable {
     for (TrackedSender row : rows.values()) {
       SenderInfo info = SenderConverter.info(row.snapshot());
       all.add(
-          row.unconfirmed() ? info.setCause("not heard yet since the receiver restarted") : info);
+          row.unconfirmed()
+              ? info.setCause("not heard yet since the receiver restarted").setBacklog(null)
+              : info);
     }
     return all;
   }

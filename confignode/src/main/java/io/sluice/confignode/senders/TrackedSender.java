@@ -47,7 +47,7 @@ final class TrackedSender {
   private State reportedState = State.ONLINE;
   private String reportedCause = "";
   private Sender.Backlog backlog;
-  private SenderWatch watch = new SenderWatch();
+  private SenderWatch watch;
 
   /** Whether this leader has accepted a connection that describes the sender. */
   private boolean described;
@@ -78,6 +78,7 @@ final class TrackedSender {
     profile = SenderConverter.profile(contact.getPipe());
     peer = SenderConverter.peer(contact.getPeer());
     firstContactMs = at.epochMs();
+    watch = newWatch();
   }
 
   /** Restores a stored row. It keeps its state until the sender is heard or times out. */
@@ -91,6 +92,7 @@ final class TrackedSender {
     lastDataMs = stored.activity().lastDataMs();
     backlog = stored.activity().backlog();
     heardAtMs = nowMs;
+    watch = newWatch();
     switch (stored.state()) {
       case SILENT -> silent = true;
       case REFUSED -> refusal = new Refusal(stored.cause(), null, nowMs);
@@ -99,6 +101,10 @@ final class TrackedSender {
         reportedCause = status == Pipe.Status.RUNNING ? stored.cause() : "";
       }
     }
+  }
+
+  private SenderWatch newWatch() {
+    return new SenderWatch(Sender.key(profile.clusterId().toString(), profile.pipe()));
   }
 
   /** Whether another user claims this cluster ID for another pipe while the sender is connected. */
@@ -199,13 +205,13 @@ final class TrackedSender {
   }
 
   /** Follows {@link #heard}. */
-  void watchFlow(long atMs) {
-    watch.contact(snapshot(), atMs, sendsHeartbeats() ? interval().ms() + LATE_MS : timeoutMs());
+  void watchFlow(ClockReading at) {
+    watch.contact(snapshot(), at, sendsHeartbeats() ? interval().ms() + LATE_MS : timeoutMs());
   }
 
-  void dataArrived(long epochMs, String database) {
+  void dataArrived(long epochMs, String database, long limitMsMin) {
     lastDataMs = epochMs;
-    watch.pointsArrived(database, epochMs);
+    watch.pointsArrived(database, epochMs, limitMsMin);
   }
 
   SenderWatch watch() {
@@ -278,7 +284,7 @@ final class TrackedSender {
     return new HeartbeatInterval(profile.heartbeatIntervalSeconds());
   }
 
-  private long timeoutMs() {
+  long timeoutMs() {
     return sendsHeartbeats() ? interval().timeoutMs() : TIMEOUT_WITHOUT_HEARTBEATS_MS;
   }
 
@@ -292,7 +298,7 @@ final class TrackedSender {
   }
 
   void retire() {
-    watch = retired ? watch : new SenderWatch();
+    watch = retired ? watch : newWatch();
     retired = true;
   }
 
@@ -342,9 +348,12 @@ final class TrackedSender {
     return status == Pipe.Status.STOP ? "the pipe is stopped at the sender" : reportedCause;
   }
 
-  /** Returns whether the state is only what an earlier leader has stored. */
+  /**
+   * Returns whether the state is only what an earlier leader has stored. Points can precede a
+   * heartbeat.
+   */
   boolean unconfirmed() {
-    return !heardByThisLeader && state() == State.ONLINE;
+    return !described && state() == State.ONLINE;
   }
 
   Sender snapshot() {

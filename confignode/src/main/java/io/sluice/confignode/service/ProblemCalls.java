@@ -1,17 +1,28 @@
 package io.sluice.confignode.service;
 
 import io.sluice.common.node.NodeConfiguration;
+import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.NotificationCall;
 import io.sluice.common.rpc.NotificationsResp;
 import io.sluice.common.rpc.ProblemsResp;
+import io.sluice.common.rpc.SenderDevicesResp;
 import io.sluice.common.rpc.Status;
+import io.sluice.common.status.StatusException;
 import io.sluice.common.time.WallClock;
+import io.sluice.confignode.controller.LeaderTasks;
+import io.sluice.confignode.core.command.Command;
 import io.sluice.confignode.core.command.ProblemCommand;
+import io.sluice.confignode.core.metadata.ProblemMemo;
 import io.sluice.confignode.core.metadata.ProblemsImage;
+import io.sluice.confignode.core.metadata.SenderScope;
+import io.sluice.confignode.core.metadata.WorkingHours;
 import io.sluice.confignode.problems.ProblemConverter;
 import io.sluice.confignode.raft.MetadataGroup;
+import io.sluice.confignode.raft.NotLeadingException;
+import java.util.List;
+import java.util.Map;
 
-/** Calls about problems, webhooks and silences. */
+/** Calls about problems, watched devices and notifications. */
 abstract class ProblemCalls extends ManagementCalls {
   ProblemCalls(LeaderCalls leading, NodeConfiguration own, MetadataGroup metadata) {
     super(leading, own, metadata);
@@ -31,6 +42,28 @@ abstract class ProblemCalls extends ManagementCalls {
   }
 
   @Override
+  public ProblemsResp getProblemHistory() {
+    return leading.answer(
+        leader -> {
+          metadata.currentImage();
+          return new ProblemsResp(succeeded()).setProblems(leader.problems().monitor().history());
+        },
+        ProblemsResp::new);
+  }
+
+  @Override
+  public SenderDevicesResp getSenderDevices(String senders) {
+    return leading.answer(
+        leader -> {
+          metadata.currentImage();
+          leader.problems().survey();
+          return new SenderDevicesResp(succeeded())
+              .setDevices(leader.senders().devices(new SenderScope(senders, "")));
+        },
+        SenderDevicesResp::new);
+  }
+
+  @Override
   public NotificationsResp getNotifications() {
     return leading.answer(
         leader -> {
@@ -40,8 +73,12 @@ abstract class ProblemCalls extends ManagementCalls {
                   stored.webhooks().values().stream()
                       .map(leader.problems().monitor()::describe)
                       .toList())
-              .setSilences(
-                  stored.silences().values().stream().map(ProblemConverter::info).toList());
+              .setSilences(stored.silences().values().stream().map(ProblemConverter::info).toList())
+              .setWorkingHours(
+                  stored.workingHours().values().stream()
+                      .sorted(WorkingHours.PRECEDENCE)
+                      .map(ProblemConverter::info)
+                      .toList());
         },
         NotificationsResp::new);
   }
@@ -58,6 +95,16 @@ abstract class ProblemCalls extends ManagementCalls {
           leading.decide(
               new ProblemCommand.CreateSilence(ProblemConverter.silence(call.getCreateSilence())));
       case DROP_SILENCE -> leading.decide(new ProblemCommand.DropSilence(call.getDropSilence()));
+      case CREATE_WORKING_HOURS ->
+          leading.run(
+              leader ->
+                  leader.decide(
+                      new ProblemCommand.CreateWorkingHours(
+                          ProblemConverter.workingHours(
+                              call.getCreateWorkingHours(), WallClock.SYSTEM.nowMs()))));
+      case DROP_WORKING_HOURS ->
+          leading.decide(new ProblemCommand.DropWorkingHours(call.getDropWorkingHours()));
+      case RETIRE_DEVICES -> leading.run(leader -> retire(leader, call.getRetireDevices()));
       case VERIFY_WEBHOOK ->
           leading.run(
               leader ->
@@ -68,5 +115,17 @@ abstract class ProblemCalls extends ManagementCalls {
                           ProblemCommand.webhook(
                               metadata.currentImage(), call.getVerifyWebhook())));
     };
+  }
+
+  private static void retire(LeaderTasks leader, List<String> patterns)
+      throws StatusException, NotLeadingException, InterruptedException {
+    leader.problems().survey();
+    List<ProblemMemo> changed =
+        leader.senders().retire(patterns.stream().map(PathPattern::parse).toList());
+    // The monitor would otherwise store the lists of its previous survey again.
+    leader.problems().survey();
+    for (Command command : ProblemCommand.SaveMemos.of(changed, Map.of())) {
+      leader.decide(command);
+    }
   }
 }

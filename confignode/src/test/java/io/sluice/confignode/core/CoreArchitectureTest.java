@@ -10,6 +10,9 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.time.TimePrecision;
+import io.sluice.common.time.TimeRange;
+import io.sluice.common.time.WeeklyHours;
+import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;
 
 class CoreArchitectureTest {
@@ -32,6 +35,7 @@ class CoreArchitectureTest {
                     "io.sluice.common.continuous",
                     "io.sluice.common.status..",
                     "io.sluice.common.credential..",
+                    "io.sluice.common.device",
                     "io.sluice.common.disk",
                     "io.sluice.common.feature",
                     "io.sluice.common.path..",
@@ -47,7 +51,13 @@ class CoreArchitectureTest {
                     "java.util",
                     "java.util.function",
                     "java.util.stream")
-                .or(belongToAnyOf(HostPort.class, TimePrecision.class)))
+                .or(
+                    belongToAnyOf(
+                        ByteBuffer.class,
+                        HostPort.class,
+                        TimePrecision.class,
+                        TimeRange.class,
+                        WeeklyHours.class)))
         .check(CONFIG_NODE);
   }
 

@@ -25,6 +25,7 @@ import io.sluice.common.sync.HeartbeatInterval;
 import io.sluice.common.sync.Linger;
 import io.sluice.common.sync.LinkAttributes;
 import io.sluice.common.sync.NamePattern;
+import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.Outcomes;
@@ -33,6 +34,7 @@ import io.sluice.common.sync.manage.SenderStatus;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.TimeSet;
+import io.sluice.common.time.WeeklyHours;
 import io.sluice.confignode.core.command.Images;
 import io.sluice.confignode.core.metadata.Authority;
 import io.sluice.confignode.core.metadata.BackupsImage;
@@ -70,9 +72,14 @@ import io.sluice.confignode.core.metadata.TemplatePath;
 import io.sluice.confignode.core.metadata.User;
 import io.sluice.confignode.core.metadata.UserRights;
 import io.sluice.confignode.core.metadata.Webhook;
+import io.sluice.confignode.core.metadata.WorkingHours;
+import io.sluice.confignode.core.problem.DeviceProblems;
+import io.sluice.confignode.core.problem.DeviceRoster;
+import io.sluice.confignode.core.problem.Expectations;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -455,6 +462,40 @@ class RecordBytesTest {
           new MetadataRecord.MemoSet(new ProblemMemo.Flow("k", "d", 7, true, false)),
           new MetadataRecord.MemoGone("k"));
 
+  private static final Problem STOPPED_DEVICE =
+      new Problem(SILENT_EDGE.subject(), new Finding(ProblemCode.DEVICE_STOPPED, "t"), 5, "9");
+
+  private static final ProblemMemo.Devices LISTED_DEVICES =
+      new ProblemMemo.Devices(
+          "k",
+          List.of(new ProblemMemo.Devices.Node(2, 1, 3)),
+          4,
+          5,
+          6,
+          1,
+          1,
+          ByteBuffer.wrap(
+              HexFormat.of()
+                  .parseHex(
+                      "789c6360606062e028cacf2fd14bd44b616060646640058cc52c4021461d642128cdce801d700031278c0d002dd103bd")));
+
+  private static final List<MetadataRecord> WATCHED_DEVICES =
+      List.of(
+          new MetadataRecord.MemoSet(STOPPED_DEVICE),
+          new MetadataRecord.MemoSet(new ProblemMemo.Notice("2:w", STOPPED_DEVICE, true, 6)),
+          new MetadataRecord.MemoSet(new ProblemMemo.Ended(SILENT_EDGE, 7)),
+          new MetadataRecord.MemoSet(LISTED_DEVICES),
+          new MetadataRecord.WorkingHoursSet(
+              new WorkingHours(
+                  "h",
+                  "s*",
+                  List.of(PathPattern.parse("root.*.d")),
+                  new WeeklyHours("mon-fri 06-22", ZoneId.of("Europe/Berlin")),
+                  8,
+                  9,
+                  "u")),
+          new MetadataRecord.WorkingHoursGone("g"));
+
   private static final List<MetadataRecord> SAVED_VIEWS =
       List.of(
           new MetadataRecord.SavedViewSet(
@@ -496,6 +537,7 @@ class RecordBytesTest {
                 BALANCE,
                 PROBLEMS,
                 SAVED_VIEWS,
+                WATCHED_DEVICES,
                 RECEIVED,
                 List.of(new MetadataRecord.FeatureLevelSet(3)))
             .flatMap(List::stream)
@@ -971,5 +1013,25 @@ class RecordBytesTest {
         .isEqualTo(proposal);
     ClusterImage image = ClusterImage.EMPTY.replay(RECORDS).replay(SAVED_VIEWS);
     assertThat(SnapshotBytes.read(SnapshotBytes.of(image), "snapshot")).isEqualTo(image);
+  }
+
+  @Test
+  void recordsOfWatchedDevicesAreTheGoldenBytes() throws IOException {
+    Proposal proposal = new Proposal(ID, 5, 34, WATCHED_DEVICES);
+    assertThat(hex(proposal.toBytes())).isEqualTo(golden("watched-devices-v1.hex"));
+    assertThat(Proposal.fromBytes(ByteBuffer.wrap(proposal.toBytes()), "entry"))
+        .isEqualTo(proposal);
+    ClusterImage image = ClusterImage.EMPTY.replay(RECORDS).replay(WATCHED_DEVICES);
+    assertThat(SnapshotBytes.read(SnapshotBytes.of(image), "snapshot")).isEqualTo(image);
+
+    var roster = new DeviceRoster("k");
+    roster.restore(LISTED_DEVICES);
+    assertThat(
+            new DeviceProblems(roster)
+                .rows(new Expectations(PathPrefix.NONE, List.of(), 4), true, 10))
+        .containsExactly(
+            new DeviceProblems.Row("root.a.d", "DELIVERING", 7, null, 4, Optional.empty()),
+            new DeviceProblems.Row(
+                "root.a.d.s", "STOPPED", 8, "only bad quality", 300_000, Optional.empty()));
   }
 }

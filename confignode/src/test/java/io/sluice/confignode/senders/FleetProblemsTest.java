@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.common.problem.Finding;
 import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.rpc.PipeStatus;
+import io.sluice.common.status.StatusException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -261,7 +262,55 @@ class FleetProblemsTest {
 
   @Test
   void noWarningHidesAnotherProblem() {
-    assertThat(Stream.of(ProblemCode.values()).flatMap(code -> code.causes().stream()))
+    // COLLECTOR_VARIABLES is about the same series.
+    assertThat(
+            Stream.of(ProblemCode.values())
+                .filter(code -> code != ProblemCode.SERIES_STOPPED)
+                .flatMap(code -> code.causes().stream()))
         .allMatch(cause -> cause.severity() == ProblemCode.Severity.CRITICAL);
+  }
+
+  @Test
+  void aNewCauseBehindAStandingRejectionIsSentAndSharesItsRow() {
+    edge.rejections = List.of("a door");
+    expect(5, "+WRITES_REJECTED");
+    edge.rejections = List.of("a door", "ten ovens");
+    expect(5, "+WRITES_REJECTED");
+    fleet.changeLeader();
+    expect(5);
+    assertThat(fleet.rows())
+        .extracting(row -> row.finding().text())
+        .containsExactly("ten ovens; a door");
+    edge.rejections = List.of("a door");
+    expect(5, "-WRITES_REJECTED");
+    assertThat(fleet.lastText()).isEqualTo("ten ovens");
+  }
+
+  @Test
+  void aReleasedEdgeRestsOutsideItsWorkingHours() {
+    fleet.createHours("shift", "site*", "", "daily 00-01; daily 03-05", 0);
+    expect(55);
+    stopPoints();
+    expect(120);
+    expect(4, "+DATA_STOPPED");
+    expect(180);
+  }
+
+  @Test
+  void theReplacementOfAReleasedEdgeMustDeliverToo() {
+    edge.online = false;
+    expect(5, "+SILENT");
+    edge.replace();
+    edge.online = true;
+    stopPoints();
+    expect(5, "-SILENT", "+DATA_STOPPED");
+  }
+
+  @Test
+  void aDatabaseOfAReleasedEdgeCanBeRetired() throws StatusException {
+    edge.databases = List.of("root.a");
+    expect(4, "+DATABASE_STOPPED");
+    fleet.retire("root.b");
+    expect(10, "-DATABASE_STOPPED");
   }
 }

@@ -161,6 +161,21 @@ class SenderTableTest {
   }
 
   @Test
+  void pointsThatPrecedeTheFirstHeartbeatDoNotConfirmAStoredBacklog() {
+    SenderContact edge = heartbeat(1, "a").setBacklog(new SenderBacklog(0, 0, 0));
+    pass(10, edge);
+    restartAfter(60);
+    SenderContact data = edge.deepCopy().setChannel("region");
+    data.getPipe().setHeartbeatIntervalSeconds(0);
+    data.getPeer().setVersion("");
+    hear(data);
+    assertThat(rows().get(0).getCause()).contains("not heard yet");
+    assertThat(rows().get(0).getBacklog()).isNull();
+    hear(edge);
+    assertThat(rows().get(0).getBacklog()).isNotNull();
+  }
+
+  @Test
   void silenceDoesNotCountWhileNoDataNodeListens() {
     hear(heartbeat(1, "a"));
     nowMs += 600_000;

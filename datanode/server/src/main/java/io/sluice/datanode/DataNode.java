@@ -4,6 +4,7 @@ import io.sluice.common.config.HostPort;
 import io.sluice.common.config.MqttParameters;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
+import io.sluice.common.device.NodeReadings;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.net.InternalServer;
 import io.sluice.common.node.ClusterCertificates;
@@ -11,6 +12,7 @@ import io.sluice.common.node.NodeConfiguration;
 import io.sluice.common.node.NodeFault;
 import io.sluice.common.node.NodeProblems;
 import io.sluice.common.node.Reconfiguration;
+import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.rpc.DataNodeService;
 import io.sluice.common.rpc.Endpoint;
 import io.sluice.common.rpc.MetadataVersions;
@@ -47,6 +49,7 @@ import io.sluice.datanode.pipe.PipeService;
 import io.sluice.datanode.pipe.ProcessReporter;
 import io.sluice.datanode.pipe.SenderReporter;
 import io.sluice.datanode.pipe.TsFileTools;
+import io.sluice.datanode.problem.RestartWatch;
 import io.sluice.datanode.provision.Provisioning;
 import io.sluice.datanode.provision.ProvisioningException;
 import io.sluice.datanode.replication.RegionHost;
@@ -82,6 +85,8 @@ import org.slf4j.LoggerFactory;
 public final class DataNode implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DataNode.class);
   private static final int ELECTIONS_AT_ONCE = 8;
+  private static final long READINGS_MS = 1_000;
+  private static final long WATCH_SCOPES_MS = 5_000;
 
   private final NodeProblems problems = new NodeProblems();
   private final Resources resources;
@@ -89,6 +94,7 @@ public final class DataNode implements AutoCloseable {
   private final ClusterServices cluster;
   private final RegionServices regions;
   private final ConfiguredCollectors collectors;
+  private final NodeReadings readings;
 
   private DataNode(NodeEnvironment node, NodeFault fault, Resources resources)
       throws IOException, StatusException, InterruptedException {
@@ -96,6 +102,8 @@ public final class DataNode implements AutoCloseable {
     this.node = node;
     this.cluster = new ClusterServices(node, fault, resources);
     this.regions = new RegionServices(node, cluster, resources);
+    this.readings =
+        new NodeReadings(cluster.nodeId(), node.settings.precision(), node.clock, WallClock.SYSTEM);
     this.collectors = new ConfiguredCollectors(node, cluster, problems);
     node.reconfiguration.onReloadOfFiles(collectors);
   }
@@ -135,6 +143,12 @@ public final class DataNode implements AutoCloseable {
     SendingUsers senders =
         new SendingUsers(
             users, cluster.catalog, node.settings.get(Parameters.SYNC_REQUIRE_CREDENTIALS));
+    RestartWatch restarts =
+        resources.add(
+            new RestartWatch(
+                node.settings.folder(Parameters.DN_SYSTEM_DIR).resolve("restarts"), node.clock));
+    // In a loop of restarts, the first heartbeat may be the only one.
+    problems.set(ProblemCode.RESTARTING, restarts.check());
     PipeService pipes = startPipes(senders);
     UnknownRegions unknown =
         resources.add(new UnknownRegions(regions.host::all, cluster.catalog::index));
@@ -159,7 +173,10 @@ public final class DataNode implements AutoCloseable {
     Sessions sessions =
         engine.sessions(
             users, node.options.clients().sessions(), memory, node.metrics.registry(), node.clock);
-    checks.start(resources.addLane("node-problems"), sessions.writeProblems(), unknown);
+    checks.start(
+        resources.addLane("node-problems"), sessions.writeProblems(), unknown, restarts, readings);
+    resources.addLane("readings").repeat(READINGS_MS, READINGS_MS, readings::tick);
+    resources.addLane("watch-scopes").repeat(0, WATCH_SCOPES_MS, engine::updateWatchScopes);
     ClientServer clients =
         serveClients(sessions, pipes, serveBoxes(engine.statements(), pipes, senders));
     LineWriter lines =
@@ -256,6 +273,7 @@ public final class DataNode implements AutoCloseable {
     regions.disk.limit(pipes.backlog());
     node.reconfiguration.onReload(new PipeReload(pipes, senders, node.certificates));
     node.reconfiguration.onReload(new EmptyWhiteListWarning(node.settings));
+    pipes.sender().watch(readings);
     pipes.sendHeartbeats(
         cluster.catalog.catalog().getClusterName(), ServerVersion.ofBuild().version(), problems);
     regions.host.beginRegionsWith(pipes.firstEntries());
@@ -335,6 +353,7 @@ public final class DataNode implements AutoCloseable {
             ConfiguredCollectors::namesIn,
             new ClusterCollectors(nodeId, catalog, regions.routes, collectors::list)),
         StatementExecutor.Options.of(node.settings),
+        readings,
         WallClock.SYSTEM);
   }
 

@@ -5,6 +5,7 @@ import io.sluice.common.config.BackupParameters;
 import io.sluice.common.config.MqttParameters;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
+import io.sluice.common.device.NodeReadings;
 import io.sluice.common.node.LastBackup;
 import io.sluice.common.node.NodeProblems;
 import io.sluice.common.pipe.FindingConverter;
@@ -21,6 +22,7 @@ import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.pipe.PipeService;
 import io.sluice.datanode.problem.Forecasts;
 import io.sluice.datanode.problem.LossWatch;
+import io.sluice.datanode.problem.RestartWatch;
 import io.sluice.datanode.session.WriteProblems;
 import java.util.EnumMap;
 import java.util.List;
@@ -83,7 +85,12 @@ final class NodeChecks {
             FindingConverter.fromWire(heartbeat.getFindings()), heartbeat.getSummarySeconds()));
   }
 
-  void start(Lane lane, WriteProblems writes, UnknownRegions unknown) {
+  void start(
+      Lane lane,
+      WriteProblems writes,
+      UnknownRegions unknown,
+      RestartWatch restarts,
+      NodeReadings readings) {
     Gauge.builder(
             "sluice.backup.age.seconds", () -> backupAgeMs().map(ms -> ms / 1e3).orElse(Double.NaN))
         .register(node.metrics.registry());
@@ -112,7 +119,10 @@ final class NodeChecks {
             forecasts
                 .lowBudget(pipes.budgets(), node.clock.nowMs(), WallClock.SYSTEM.nowMs())
                 .map("the byte_budget of pipe %s does not last until it is renewed"::formatted));
-    checks.put(ProblemCode.WRITES_REJECTED, writes::rejections);
+    checks.put(ProblemCode.RESTARTING, restarts::check);
+    checks.put(
+        ProblemCode.WATCH_LIMIT,
+        () -> when(readings.isFull(), "there are too many series to notice the end of each"));
     checks.put(ProblemCode.TIMESTAMPS, writes::implausibleTimes);
     checks.put(ProblemCode.DATA_LOST, this::lostData);
     checks.put(
@@ -174,7 +184,12 @@ final class NodeChecks {
                 node.clock.nowMs() - heartbeatAtMs > LEADERLESS_MS_MAX,
                 "no leading ConfigNode contacts the DataNode"));
     lane.repeat(
-        0, INTERVAL_MS, () -> checks.forEach((code, check) -> problems.set(code, check.get())));
+        0,
+        INTERVAL_MS,
+        () -> {
+          checks.forEach((code, check) -> problems.set(code, check.get()));
+          problems.setParts(ProblemCode.WRITES_REJECTED, writes.rejections());
+        });
   }
 
   private static Optional<String> when(boolean wrong, String text) {

@@ -1,10 +1,18 @@
 package io.sluice.it.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.sluice.common.device.DeviceEntry;
+import io.sluice.common.device.DeviceEntry.Source;
+import io.sluice.common.device.DeviceEntry.State;
 import io.sluice.common.problem.Finding;
 import io.sluice.common.problem.ProblemCode;
+import io.sluice.it.Sql;
 import io.sluice.tools.bench.SimulatedSender;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -87,5 +95,53 @@ abstract class OutageCases extends ConsoleSteps {
     browser.click("tbody tr:nth-child(2) button");
     browser.click("dialog .primary");
     browser.awaitText("tbody tr:nth-child(2)", "site500", "Silenced");
+  }
+
+  @Test
+  @Order(4)
+  void aStoppedDeviceIsRetiredAndTheOutageIsInTheHistory() throws Throwable {
+    var edge = new SimulatedSender(501);
+    edge.report(
+        List.of(
+            new DeviceEntry("root.plant.`<i>oven`", "", State.SILENT, Source.PLAIN, 0, 600_000, 0),
+            new DeviceEntry("root.plant.pump", "", State.DELIVERING, Source.PLAIN, 0, 0, 0)));
+    try (Sql sql = Sql.at(fleet.cloud())) {
+      sql.run("SET CONFIGURATION 'sender_pause_max_in_ms'='1000'");
+      await()
+          .atMost(Duration.ofSeconds(40))
+          .pollInterval(Duration.ofSeconds(1))
+          .untilAsserted(
+              () -> {
+                edge.heartbeat(fleet.cloud().clientAddress().getPort());
+                assertThat(column(sql.table("SHOW SENDER DEVICES site501"), "State"))
+                    .contains("STOPPED");
+              });
+      open(fleet.cloud(), "fleet?edge=" + new UUID(1, 501) + "&pipe=to_cloud");
+      browser.awaitText(
+          ".table[aria-label=Devices]", "root.site501.plant.`<i>oven`", "Stopped", "Delivering");
+      screenshot("devices");
+      browser.press("Retire");
+      browser.click("dialog .danger");
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(column(sql.table("SHOW SENDER DEVICES site501"), "State"))
+                      .containsExactly("DELIVERING"));
+      sql.run("SET CONFIGURATION 'sender_pause_max_in_ms'=DEFAULT");
+      await()
+          .atMost(Duration.ofSeconds(60))
+          .untilAsserted(
+              () ->
+                  assertThat(column(sql.table("SHOW PROBLEM HISTORY"), "Subject"))
+                      .contains("site01"));
+    }
+    open(fleet.cloud(), "problems");
+    browser.press("History");
+    browser.awaitText(".table[aria-label='Ended problems']", "SILENT", "site01", "no contact");
+    screenshot("problem-history");
+  }
+
+  private static List<String> column(Sql.Table table, String name) {
+    return table.rows().stream().map(row -> table.value(row, name)).toList();
   }
 }

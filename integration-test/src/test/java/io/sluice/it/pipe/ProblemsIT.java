@@ -183,7 +183,8 @@ class ProblemsIT {
     eventually(
         () ->
             assertThat(column(cloud, OF_EDGE, "Code"))
-                .containsExactly("DATA_STOPPED", "READ_ONLY", "DISK_LOW", "BACKUP_OVERDUE"));
+                .containsExactly(
+                    "DATA_STOPPED", "DEVICE_STOPPED", "READ_ONLY", "DISK_LOW", "BACKUP_OVERDUE"));
     try (InputStream metrics =
         URI.create(
                 "http://127.0.0.1:%d/metrics"

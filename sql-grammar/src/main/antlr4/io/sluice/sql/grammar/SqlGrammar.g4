@@ -146,6 +146,12 @@ problems
   | CREATE (WEBHOOK | SILENCE) identifier (WITH attribute (COMMA? attribute)*)?           # createNotification
   | DROP (WEBHOOK | SILENCE) identifier                                                   # dropNotification
   | VERIFY WEBHOOK identifier                                                             # verifyWebhook
+  | SHOW PROBLEM HISTORY (WHERE condition)? limits                                        # showProblemHistory
+  | SHOW SENDER DEVICES senders?? (WHERE condition)? limits                               # showSenderDevices
+  | RETIRE (DEVICE | DEVICES) path (COMMA path)*                                          # retireDevices
+  | CREATE WORKING HOURS identifier (WITH attribute (COMMA? attribute)*)?                 # createWorkingHours
+  | DROP WORKING HOURS identifier                                                         # dropWorkingHours
+  | SHOW WORKING HOURS                                                                    # showWorkingHours
   | SHOW (WEBHOOKS | SILENCES)                                                            # showNotifications
   ;
 
@@ -300,6 +306,6 @@ keyword
   | THEN | TIMEOUT | TIMESERIES | TIME_ZONE | TO | TRIGGER | TRIGGERS | TRUE | TTL | UNSET | UPSERT | URLS | USER
   | AUTHORITY | JOIN | TOKEN | TOKENS | OUTAGES | REQUEST | REQUESTS | RESET | SETTINGS
   | ANALYZE | ESCAPE | VERBOSE | TYPE | BACKUP | BALANCER | CANCEL | MIGRATIONS | UNPIN | USAGE | COLLECTORS
-  | HOLD | PROBLEMS | SILENCE | SILENCES | WEBHOOK | WEBHOOKS
+  | HOLD | PROBLEMS | SILENCE | SILENCES | WEBHOOK | WEBHOOKS | HISTORY | HOURS | PROBLEM | RETIRE | WORKING
   | USING | VALUES | VARIABLES | VERIFY | VERSION | WHEN | WHERE | WITH
   ;

@@ -66,7 +66,7 @@ record ManagementBuilder(TimeContext moment) {
     return new ManagementStatement.Fetch(senders(context.senders()), selection);
   }
 
-  private static String senders(SqlGrammar.SendersContext context) {
+  static String senders(SqlGrammar.SendersContext context) {
     return context == null ? "*" : text(context.identifier(), context.STRING());
   }
 

@@ -1,19 +1,34 @@
 package io.sluice.sql.builder;
 
 import io.sluice.sql.expression.Attribute;
+import io.sluice.sql.expression.Expression;
 import io.sluice.sql.grammar.SqlGrammar;
 import io.sluice.sql.refusal.ParseRefusal;
 import io.sluice.sql.statement.ProblemStatement;
 import io.sluice.sql.time.TimeContext;
 import java.util.List;
 
-/** Builds the statements about problems, webhooks and silences. */
+/** Builds the statements about problems, watched devices and notifications. */
 record ProblemBuilder(TimeContext moment) {
   ProblemStatement of(SqlGrammar.ProblemsContext context) {
     if (context instanceof SqlGrammar.ShowProblemsContext show) {
-      return new ProblemStatement.Show(
-          show.condition() == null ? null : new ExpressionBuilder(moment).of(show.condition()),
+      return new ProblemStatement.Show(where(show.condition()), Limits.slice(show.limits()));
+    } else if (context instanceof SqlGrammar.ShowProblemHistoryContext show) {
+      return new ProblemStatement.ShowHistory(where(show.condition()), Limits.slice(show.limits()));
+    } else if (context instanceof SqlGrammar.ShowSenderDevicesContext show) {
+      return new ProblemStatement.ShowDevices(
+          ManagementBuilder.senders(show.senders()),
+          where(show.condition()),
           Limits.slice(show.limits()));
+    } else if (context instanceof SqlGrammar.RetireDevicesContext retire) {
+      return new ProblemStatement.RetireDevices(Words.patterns(retire.path()));
+    } else if (context instanceof SqlGrammar.CreateWorkingHoursContext create) {
+      return new ProblemStatement.CreateWorkingHours(
+          name(create.identifier()), Words.attributes(create.attribute()));
+    } else if (context instanceof SqlGrammar.DropWorkingHoursContext drop) {
+      return new ProblemStatement.DropWorkingHours(name(drop.identifier()));
+    } else if (context instanceof SqlGrammar.ShowWorkingHoursContext) {
+      return new ProblemStatement.ShowWorkingHours();
     } else if (context instanceof SqlGrammar.CreateNotificationContext create) {
       String name = name(create.identifier());
       List<Attribute> attributes = Words.attributes(create.attribute());
@@ -31,6 +46,10 @@ record ProblemBuilder(TimeContext moment) {
     return ((SqlGrammar.ShowNotificationsContext) context).WEBHOOKS() == null
         ? new ProblemStatement.ShowSilences()
         : new ProblemStatement.ShowWebhooks();
+  }
+
+  private Expression where(SqlGrammar.ConditionContext condition) {
+    return condition == null ? null : new ExpressionBuilder(moment).of(condition);
   }
 
   private static String name(SqlGrammar.IdentifierContext identifier) {

@@ -32,4 +32,21 @@ public sealed interface ProblemStatement extends Statement {
   record DropSilence(String name) implements ProblemStatement {}
 
   record ShowSilences() implements ProblemStatement {}
+
+  /** SHOW PROBLEM HISTORY, with the clauses of {@link Show}. */
+  record ShowHistory(Expression where, Slice rows) implements ProblemStatement {}
+
+  /** The statements about the devices of edges. */
+  sealed interface OfDevices extends ProblemStatement {}
+
+  /** SHOW SENDER DEVICES, with a pattern for senders and the clauses of {@link Show}. */
+  record ShowDevices(String senders, Expression where, Slice rows) implements OfDevices {}
+
+  record RetireDevices(List<List<String>> patterns) implements OfDevices {}
+
+  record CreateWorkingHours(String name, List<Attribute> attributes) implements OfDevices {}
+
+  record DropWorkingHours(String name) implements OfDevices {}
+
+  record ShowWorkingHours() implements OfDevices {}
 }

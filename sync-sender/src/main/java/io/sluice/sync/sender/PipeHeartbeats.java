@@ -1,6 +1,8 @@
 package io.sluice.sync.sender;
 
 import io.sluice.common.config.HostPort;
+import io.sluice.common.device.DeviceReporter;
+import io.sluice.common.device.NodeReadings;
 import io.sluice.common.node.NodeProblems;
 import io.sluice.common.problem.Finding;
 import io.sluice.common.problem.ProblemCode;
@@ -66,6 +68,7 @@ final class PipeHeartbeats {
   private String version;
 
   private volatile NodeProblems problems = new NodeProblems();
+  private volatile Optional<NodeReadings> readings = Optional.empty();
   private volatile PipeManagement management = PipeManagement.NONE;
   private volatile BackupListener backups = BackupListener.NONE;
 
@@ -88,6 +91,11 @@ final class PipeHeartbeats {
     this.clusterName = clusterName;
     this.version = version;
     pipes.values().forEach(MonitoredPipe::connect);
+  }
+
+  /** Call before {@link #enable}. */
+  void watch(NodeReadings stored) {
+    readings = Optional.of(stored);
   }
 
   void manageBy(PipeManagement replacement) {
@@ -120,6 +128,7 @@ final class PipeHeartbeats {
   /** Makes the pipe's link report the drop and end. */
   void drop(long pipeNumber) {
     backups.forget(pipeNumber);
+    readings.ifPresent(stored -> stored.forget(pipeNumber));
     MonitoredPipe pipe = pipes.remove(pipeNumber);
     if (pipe != null) {
       pipe.dropped = true;
@@ -129,6 +138,7 @@ final class PipeHeartbeats {
   /** Ends the heartbeats of a pipe whose receiver does not understand them. */
   void remove(long pipeNumber) {
     backups.forget(pipeNumber);
+    readings.ifPresent(stored -> stored.forget(pipeNumber));
     Optional.ofNullable(pipes.remove(pipeNumber)).ifPresent(MonitoredPipe::disconnect);
   }
 
@@ -175,6 +185,7 @@ final class PipeHeartbeats {
     private volatile boolean running;
     private volatile boolean dropped;
     private volatile Consumer<BackupRounds> awaitsAnswer = rounds -> {};
+    private volatile Optional<DeviceReporter> devices = Optional.empty();
     private HeartbeatLink link;
 
     MonitoredPipe(PipeSpec spec, CurrentTerms terms, boolean running) {
@@ -187,6 +198,9 @@ final class PipeHeartbeats {
       if (clusterName == null) {
         return;
       }
+      devices =
+          readings.map(
+              stored -> stored.watchFor(spec.number(), spec.scope().selection().patterns()));
       PathPrefix prefix = spec.scope().prefix();
       var introduction =
           new Frame.Introduction(
@@ -314,6 +328,11 @@ final class PipeHeartbeats {
     @Override
     public List<Frame.Inspected> answers() {
       return management.answers(spec.number());
+    }
+
+    @Override
+    public Optional<DeviceReporter> devices() {
+      return devices;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.sluice.sync.sender;
 
 import io.sluice.common.config.HostPort;
+import io.sluice.common.device.NodeReadings;
 import io.sluice.common.node.NodeProblems;
 import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.sync.Compression;
@@ -333,6 +334,11 @@ public final class SyncSender implements AutoCloseable {
   public synchronized void sendHeartbeats(
       String clusterName, String version, NodeProblems problems) {
     heartbeats.enable(clusterName, version, problems);
+  }
+
+  /** Lets the heartbeats report the devices that deliver. Call before {@link #sendHeartbeats}. */
+  public synchronized void watch(NodeReadings readings) {
+    heartbeats.watch(readings);
   }
 
   /** Lets the heartbeats carry the pipes' statuses and their receivers' directives. */

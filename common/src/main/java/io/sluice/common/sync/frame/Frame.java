@@ -2,6 +2,8 @@ package io.sluice.common.sync.frame;
 
 import io.sluice.common.config.HostPort;
 import io.sluice.common.credential.SecretBytes;
+import io.sluice.common.device.DeviceReport;
+import io.sluice.common.device.KnownDevices;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.problem.Finding;
 import io.sluice.common.sync.BackupRounds;
@@ -232,6 +234,15 @@ public sealed interface Frame {
       }
     }
   }
+
+  /**
+   * Precedes the first heartbeat of a connection, and the first one after a change. Since version
+   * 7.
+   */
+  record Devices(DeviceReport report) implements FromSender, OfManagement {}
+
+  /** Answers a {@link Devices} that does not continue the receiver's list. Since version 7. */
+  record DeviceList(KnownDevices known) implements FromReceiver, OfManagement {}
 
   /** The directives that are open for a sender. They replace those that it has received before. */
   record Directives(List<Directive> open) implements FromReceiver, OfManagement {

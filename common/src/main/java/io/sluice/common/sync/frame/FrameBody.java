@@ -4,6 +4,8 @@ import io.sluice.common.config.HostPort;
 import io.sluice.common.credential.Challenge;
 import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.credential.Verifier;
+import io.sluice.common.device.DeviceReport;
+import io.sluice.common.device.KnownDevices;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.Coverage;
 import io.sluice.common.sync.SyncBytes;
@@ -150,6 +152,8 @@ final class FrameBody {
             || type == HistoryBody.POINTS
             || type == HistoryBody.UPLOAD
             || type == ManagementBody.DIRECTIVES
+            || type == ManagementBody.DEVICES
+            || type == ManagementBody.DEVICE_LIST
             || type == PropertyBody.PROPERTIES
         ? FrameLimits.BODY_BYTES_MAX
         : FrameLimits.OTHER_BODY_BYTES_MAX;
@@ -337,6 +341,8 @@ final class FrameBody {
       case ProcessBody.LIVENESS_CHECK -> new Frame.LivenessCheck();
       case ProcessBody.ALIVE -> new Frame.Alive();
       case ManagementBody.STATUS, ManagementBody.DIRECTIVES -> ManagementBody.read(type, in);
+      case ManagementBody.DEVICES -> new Frame.Devices(DeviceReport.read(in));
+      case ManagementBody.DEVICE_LIST -> new Frame.DeviceList(KnownDevices.read(in));
       case ManagementBody.BACKUPS -> ManagementBody.readBackups(in);
       case ManagementBody.INSPECTED -> ManagementBody.readInspected(in);
       case ManagementBody.PROBLEMS -> ManagementBody.readProblems(in);

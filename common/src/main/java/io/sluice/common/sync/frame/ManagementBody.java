@@ -5,6 +5,7 @@ import io.sluice.common.sync.BackupRounds;
 import io.sluice.common.sync.SyncBytes;
 import io.sluice.common.sync.manage.AnswerTable;
 import io.sluice.common.sync.manage.ManagementBytes;
+import io.sluice.common.value.Fields;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -14,6 +15,8 @@ import java.util.List;
 
 /** Types and bodies of the frames by which a receiver manages a sender. */
 final class ManagementBody {
+  static final int DEVICES = 0x6B;
+  static final int DEVICE_LIST = 0x6C;
   static final int STATUS = 0x78;
   static final int DIRECTIVES = 0x79;
   static final int PROBLEMS = 0x7D;
@@ -29,6 +32,10 @@ final class ManagementBody {
       return INSPECTED;
     } else if (frame instanceof Frame.Backups) {
       return BACKUPS;
+    } else if (frame instanceof Frame.Devices) {
+      return DEVICES;
+    } else if (frame instanceof Frame.DeviceList) {
+      return DEVICE_LIST;
     }
     return frame instanceof Frame.Status ? STATUS : DIRECTIVES;
   }
@@ -39,11 +46,14 @@ final class ManagementBody {
     } else if (frame instanceof Frame.Directives directives) {
       ManagementBytes.write(out, directives.open());
     } else if (frame instanceof Frame.Inspected answer) {
-      byte[] table = new byte[answer.table().remaining()];
-      answer.table().duplicate().get(table);
+      byte[] table = Fields.bytesOf(answer.table());
       out.writeLong(answer.requestId());
       out.writeShort(table.length);
       out.write(table);
+    } else if (frame instanceof Frame.Devices devices) {
+      devices.report().write(out);
+    } else if (frame instanceof Frame.DeviceList list) {
+      list.known().write(out);
     } else if (frame instanceof Frame.Backups backups) {
       SyncBytes.write(out, backups.rounds().history());
       out.writeLong(backups.rounds().begun());

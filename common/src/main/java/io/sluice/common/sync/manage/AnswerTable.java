@@ -1,20 +1,12 @@
 package io.sluice.common.sync.manage;
 
 import io.sluice.common.value.Fields;
-import java.io.BufferedOutputStream;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.DataInput;
-import java.io.DataInputStream;
 import java.io.DataOutput;
-import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.zip.DeflaterOutputStream;
-import java.util.zip.InflaterInputStream;
 
 /** A sender's answer to an inspection. An empty cell stands for null. */
 public record AnswerTable(List<String> columns, List<List<String>> rows) {
@@ -51,14 +43,7 @@ public record AnswerTable(List<String> columns, List<List<String>> rows) {
 
   /** Returns the compressed bytes. */
   public ByteBuffer encode() {
-    var bytes = new ByteArrayOutputStream();
-    try (var out =
-        new DataOutputStream(new BufferedOutputStream(new DeflaterOutputStream(bytes)))) {
-      write(out);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return ByteBuffer.wrap(bytes.toByteArray());
+    return Fields.compress(this::write);
   }
 
   private void write(DataOutput out) throws IOException {
@@ -71,20 +56,18 @@ public record AnswerTable(List<String> columns, List<List<String>> rows) {
 
   /** Reads the bytes from a sender, and throws if they are malformed or exceed a limit. */
   public static AnswerTable decode(byte[] compressed) throws IOException {
-    try (var inflated = new InflaterInputStream(new ByteArrayInputStream(compressed))) {
-      var in = new DataInputStream(new ByteArrayInputStream(inflated.readNBytes(PLAIN_BYTES_MAX)));
-      List<String> columns = ManagementBytes.readList(in, DataInput::readUTF);
-      List<List<String>> rows = new ArrayList<>();
-      for (int left = in.readUnsignedShort(); left > 0; left--) {
-        rows.add(ManagementBytes.readList(in, DataInput::readUTF));
-      }
-      if (columns.isEmpty()
-          || columns.size() > COLUMNS_MAX
-          || rows.size() > ROWS_MAX
-          || rows.stream().anyMatch(row -> row.size() != columns.size())) {
-        throw new IOException("its rows or columns are invalid");
-      }
-      return new AnswerTable(columns, rows);
+    DataInput in = Fields.decompress(ByteBuffer.wrap(compressed), PLAIN_BYTES_MAX);
+    List<String> columns = ManagementBytes.readList(in, DataInput::readUTF);
+    List<List<String>> rows = new ArrayList<>();
+    for (int left = in.readUnsignedShort(); left > 0; left--) {
+      rows.add(ManagementBytes.readList(in, DataInput::readUTF));
     }
+    if (columns.isEmpty()
+        || columns.size() > COLUMNS_MAX
+        || rows.size() > ROWS_MAX
+        || rows.stream().anyMatch(row -> row.size() != columns.size())) {
+      throw new IOException("its rows or columns are invalid");
+    }
+    return new AnswerTable(columns, rows);
   }
 }

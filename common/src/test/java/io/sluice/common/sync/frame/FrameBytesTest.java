@@ -10,6 +10,8 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.sluice.common.FormatPage;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.credential.SecretBytes;
+import io.sluice.common.device.DeviceReport;
+import io.sluice.common.device.KnownDevices;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.problem.Finding;
 import io.sluice.common.problem.ProblemCode;
@@ -142,6 +144,9 @@ class FrameBytesTest {
         new Frame.Status(new SenderStatus("root.**", Map.of("port", "2"), outcomes, 7, 8)));
     frames.put(
         "problems", new Frame.Problems(5, 60, List.of(new Finding(ProblemCode.READ_ONLY, "x"))));
+    ByteBuffer entries = ByteBuffer.wrap(new byte[] {1, 2});
+    frames.put("devices", new Frame.Devices(new DeviceReport(1, 5, entries)));
+    frames.put("device_list", new Frame.DeviceList(new KnownDevices(5, 120_000, entries)));
     frames.put("inspected", new Frame.Inspected(5, ByteBuffer.wrap(new byte[] {1, 2})));
     frames.put("directives", new Frame.Directives(List.of(setting, request)));
     var uploaded =

@@ -8,6 +8,7 @@ import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.core.metadata.ProblemMemo;
 import io.sluice.confignode.core.metadata.Silence;
 import io.sluice.confignode.core.metadata.Webhook;
+import io.sluice.confignode.core.metadata.WorkingHours;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.Optional;
 public sealed interface ProblemCommand extends Command {
   int WEBHOOKS_MAX = 8;
   int SILENCES_MAX = 200;
+  int WORKING_HOURS_MAX = 200;
 
   @Override
   default Optional<Feature> requiredFeature() {
@@ -64,10 +66,36 @@ public sealed interface ProblemCommand extends Command {
     }
   }
 
+  record CreateWorkingHours(WorkingHours rule) implements ProblemCommand {
+    @Override
+    public Optional<Feature> requiredFeature() {
+      return Optional.of(Feature.WATCHED_DEVICES);
+    }
+
+    @Override
+    public List<MetadataRecord> decide(ClusterImage image, long nowMs) throws StatusException {
+      requireRoom("The rule", rule.name(), image.problems().workingHours(), WORKING_HOURS_MAX);
+      return List.of(new MetadataRecord.WorkingHoursSet(rule));
+    }
+  }
+
+  record DropWorkingHours(String name) implements ProblemCommand {
+    @Override
+    public List<MetadataRecord> decide(ClusterImage image, long nowMs) throws StatusException {
+      if (!image.problems().workingHours().containsKey(name)) {
+        throw refusal("The rule " + name + " does not exist. Use a Name from SHOW WORKING HOURS.");
+      }
+      return List.of(new MetadataRecord.WorkingHoursGone(name));
+    }
+  }
+
   /** Stores and removes memos of the leader. */
   record SaveMemos(List<MetadataRecord> changes) implements ProblemCommand {
-    /** Keeps a command below its size limit even if all texts have their maximum length. */
-    private static final int CHANGES_MAX = 300;
+    /** Keeps a command below its size limit. */
+    private static final int BYTES_MAX = 750_000;
+
+    /** The size of a change whose texts all have their maximum length. */
+    private static final int CHANGE_BYTES = 2_500;
 
     /** Returns the commands that replace the stored memos with the current ones, in their order. */
     public static List<SaveMemos> of(List<ProblemMemo> current, Map<String, ProblemMemo> stored) {
@@ -80,9 +108,21 @@ public sealed interface ProblemCommand extends Command {
       }
       obsolete.keySet().forEach(key -> changes.add(new MetadataRecord.MemoGone(key)));
       List<SaveMemos> commands = new ArrayList<>();
-      for (int from = 0; from < changes.size(); from += CHANGES_MAX) {
-        commands.add(
-            new SaveMemos(changes.subList(from, Math.min(changes.size(), from + CHANGES_MAX))));
+      List<MetadataRecord> batch = new ArrayList<>();
+      int bytes = BYTES_MAX;
+      for (MetadataRecord change : changes) {
+        int added =
+            change instanceof MetadataRecord.MemoSet set
+                    && set.memo() instanceof ProblemMemo.Devices devices
+                ? CHANGE_BYTES + devices.entries().remaining()
+                : CHANGE_BYTES;
+        if (bytes + added > BYTES_MAX) {
+          batch = new ArrayList<>();
+          bytes = 0;
+          commands.add(new SaveMemos(batch));
+        }
+        batch.add(change);
+        bytes += added;
       }
       return commands;
     }

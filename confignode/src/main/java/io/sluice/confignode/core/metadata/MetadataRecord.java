@@ -568,6 +568,10 @@ public sealed interface MetadataRecord {
 
   record SilenceGone(String name) implements OfProblems {}
 
+  record WorkingHoursSet(WorkingHours rule) implements OfProblems {}
+
+  record WorkingHoursGone(String name) implements OfProblems {}
+
   record MemoSet(ProblemMemo memo) implements OfProblems {}
 
   record MemoGone(String key) implements OfProblems {}

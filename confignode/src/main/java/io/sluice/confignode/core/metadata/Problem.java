@@ -5,19 +5,30 @@ import io.sluice.common.problem.ProblemCode;
 import java.util.Comparator;
 
 /**
- * A row of SHOW PROBLEMS. A subject has at most one problem of each code, and the code has the
- * severity and the remedy.
+ * Something that is wrong. The code has the severity and the remedy.
  *
  * @param sinceMs in epoch milliseconds, by the clock of this cluster
+ * @param part tells the problems of one subject and code apart, which share a row of SHOW PROBLEMS;
+ *     empty if the code has only one
  */
-public record Problem(Subject subject, Finding finding, long sinceMs) implements ProblemMemo {
+public record Problem(Subject subject, Finding finding, long sinceMs, String part)
+    implements ProblemMemo {
   public static final Comparator<Problem> MOST_SEVERE_FIRST =
       Comparator.comparing((Problem problem) -> problem.code().severity())
           .reversed()
           .thenComparing(problem -> problem.subject.kind())
           .thenComparing(Problem::code)
           .thenComparing(problem -> problem.subject.name())
-          .thenComparing(problem -> problem.subject.id());
+          .thenComparing(problem -> problem.subject.id())
+          .thenComparing(problem -> -problem.sinceMs);
+
+  public Problem(Subject subject, Finding finding, long sinceMs) {
+    this(subject, finding, sinceMs, "");
+  }
+
+  public Problem with(Finding other, long otherSinceMs) {
+    return new Problem(subject, other, otherSinceMs, part);
+  }
 
   public ProblemCode code() {
     return finding.code();
@@ -25,7 +36,7 @@ public record Problem(Subject subject, Finding finding, long sinceMs) implements
 
   @Override
   public String key() {
-    return key(subject, code());
+    return part.isEmpty() ? key(subject, code()) : key(subject, code()) + "/" + part;
   }
 
   public static String key(Subject subject, ProblemCode code) {

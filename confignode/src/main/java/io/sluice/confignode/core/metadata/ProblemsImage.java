@@ -5,13 +5,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** The webhooks and silences by name, and the memos by key (ADR 95). Immutable. */
+/** The webhooks, silences and working hours by name, and the memos by key (ADR 95). Immutable. */
 public record ProblemsImage(
     PersistentMap<String, Webhook> webhooks,
     PersistentMap<String, Silence> silences,
+    PersistentMap<String, WorkingHours> workingHours,
     PersistentMap<String, ProblemMemo> memos) {
   static final ProblemsImage EMPTY =
-      new ProblemsImage(PersistentMap.empty(), PersistentMap.empty(), PersistentMap.empty());
+      new ProblemsImage(
+          PersistentMap.empty(),
+          PersistentMap.empty(),
+          PersistentMap.empty(),
+          PersistentMap.empty());
 
   /** Returns the memos of one type. */
   public <T extends ProblemMemo> List<T> memos(Class<T> type) {
@@ -27,25 +32,35 @@ public record ProblemsImage(
   }
 
   ProblemsImage after(MetadataRecord.OfProblems record) {
+    var hooks = webhooks;
+    var silenced = silences;
+    var hours = workingHours;
+    var noted = memos;
     if (record instanceof MetadataRecord.WebhookSet set) {
-      return new ProblemsImage(webhooks.with(set.webhook().name(), set.webhook()), silences, memos);
+      hooks = hooks.with(set.webhook().name(), set.webhook());
     } else if (record instanceof MetadataRecord.WebhookGone gone) {
-      return new ProblemsImage(webhooks.without(gone.name()), silences, memos);
+      hooks = hooks.without(gone.name());
     } else if (record instanceof MetadataRecord.SilenceSet set) {
-      return new ProblemsImage(webhooks, silences.with(set.silence().name(), set.silence()), memos);
+      silenced = silenced.with(set.silence().name(), set.silence());
     } else if (record instanceof MetadataRecord.SilenceGone gone) {
-      return new ProblemsImage(webhooks, silences.without(gone.name()), memos);
+      silenced = silenced.without(gone.name());
+    } else if (record instanceof MetadataRecord.WorkingHoursSet set) {
+      hours = hours.with(set.rule().name(), set.rule());
+    } else if (record instanceof MetadataRecord.WorkingHoursGone gone) {
+      hours = hours.without(gone.name());
     } else if (record instanceof MetadataRecord.MemoSet set) {
-      return new ProblemsImage(webhooks, silences, memos.with(set.memo().key(), set.memo()));
+      noted = noted.with(set.memo().key(), set.memo());
+    } else if (record instanceof MetadataRecord.MemoGone gone) {
+      noted = noted.without(gone.key());
     }
-    return new ProblemsImage(
-        webhooks, silences, memos.without(((MetadataRecord.MemoGone) record).key()));
+    return new ProblemsImage(hooks, silenced, hours, noted);
   }
 
   List<MetadataRecord> asRecords() {
     List<MetadataRecord> records = new ArrayList<>();
     webhooks.values().forEach(webhook -> records.add(new MetadataRecord.WebhookSet(webhook)));
     silences.values().forEach(silence -> records.add(new MetadataRecord.SilenceSet(silence)));
+    workingHours.values().forEach(rule -> records.add(new MetadataRecord.WorkingHoursSet(rule)));
     memos.values().forEach(memo -> records.add(new MetadataRecord.MemoSet(memo)));
     return records;
   }

@@ -63,10 +63,14 @@ public final class Outbox {
         continue;
       }
       if (!reported.test(problem)
-          || tracker.causesOf(problem, nowMs).anyMatch(reported.or(this::isTold))) {
+          || tracker.causesOf(problem, nowMs).anyMatch(reported.or(this::isTold))
+          || tracker.restatedBy(problem).anyMatch(this::isTold)) {
         notices.remove(problem.key());
       } else if (known == null && notices.size() < NOTICES_MAX) {
         put(new Notice(webhook.id(), problem, false, 0), nowMs);
+      } else if (known != null && !problem.part().isEmpty()) {
+        // Further devices can have joined an incident while its message was being collected.
+        notices.put(problem.key(), new Notice(webhook.id(), problem, false, known.endedMs()));
       }
     }
     for (Notice notice : notices()) {

@@ -48,6 +48,7 @@ import io.sluice.common.rpc.RegisterDataNodeResp;
 import io.sluice.common.rpc.RevokeSenderResp;
 import io.sluice.common.rpc.SavedViewInfo;
 import io.sluice.common.rpc.SavedViewsResp;
+import io.sluice.common.rpc.SenderDevicesResp;
 import io.sluice.common.rpc.SenderEventsResp;
 import io.sluice.common.rpc.SenderInfo;
 import io.sluice.common.rpc.SendersReport;
@@ -599,6 +600,16 @@ public class FakeConfigNode implements ConfigNodeService.Iface {
 
   @Override
   public BalancerResp getBalancer() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public ProblemsResp getProblemHistory() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public SenderDevicesResp getSenderDevices(String senders) {
     throw new UnsupportedOperationException();
   }
 

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -87,6 +88,19 @@ public final class QueryDefinitions {
     Known before = known;
     return update(before, configNode.probe(node -> node.getContinuousQueries(before.version())))
         .graph();
+  }
+
+  /**
+   * Returns what adds to patterns the sources of the results that they match; empty without a
+   * ConfigNode.
+   */
+  public Optional<UnaryOperator<List<PathPattern>>> withSources() {
+    try {
+      return Optional.of(probe()::withSources);
+    } catch (StatusException e) {
+      LOG.debug("The continuous queries are not known: {}", e.getMessage());
+      return Optional.empty();
+    }
   }
 
   /** Returns whether a pattern can match a target of a query that still waits for its first run. */

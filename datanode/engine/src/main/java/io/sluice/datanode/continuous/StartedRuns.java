@@ -4,6 +4,7 @@ import io.sluice.common.continuous.QueryProgress;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.ContinuousQueryRun;
 import io.sluice.common.rpc.ContinuousQueryRunResp;
+import io.sluice.common.rpc.FindingInfo;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
@@ -170,10 +171,17 @@ public final class StartedRuns implements ContinuousRuns, AutoCloseable {
             QueryDefinitions.parse(run.getStatement(), run.getZone(), regions.precision(), 0),
             run.getFromMs(),
             new TimeBase(context.zone(), regions.precision()));
-    QueryProgress after =
-        grid.isPresent()
-            ? new WindowRun(definition, grid.get(), context, before, run.getToMs()).execute()
-            : new TimedRun(run, definition, context, before).execute();
+    QueryProgress after;
+    if (grid.isPresent()) {
+      var windows = new WindowRun(definition, grid.get(), context, before, run.getToMs());
+      after = windows.execute();
+      windows
+          .finding(after)
+          .ifPresent(
+              found -> answer.setFinding(new FindingInfo(found.code().name(), found.text())));
+    } else {
+      after = new TimedRun(run, definition, context, before).execute();
+    }
     Footprint footprint = Footprint.of(query);
     return answer
         .setProgress(after.toBytes())

@@ -4,6 +4,7 @@ import io.sluice.common.continuous.LogPosition;
 import io.sluice.common.continuous.QueryProgress;
 import io.sluice.common.continuous.ResultState;
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.problem.Finding;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.ImplausibleTimes;
 import io.sluice.common.time.TimePrecision;
@@ -148,6 +149,15 @@ final class WindowRun {
         units.leftOut(),
         units.leftOutCause(),
         known.state(writer.finish(), sources.excluded()));
+  }
+
+  /** Returns why the query stores no results, given the progress after this run. */
+  Optional<Finding> finding(QueryProgress after) {
+    // The series of a new query may have yet to be written.
+    return before.results().stage() == ResultState.Stage.CREATED && units.targets().isEmpty()
+        ? Optional.empty()
+        : new EmptyResults(definition.name(), grid, definition.endOffsetMs(), context.regions())
+            .find(units, after.results().skipped(), timestamp(toMs));
   }
 
   private Pass firstPass() {

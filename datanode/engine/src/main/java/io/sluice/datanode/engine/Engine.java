@@ -1,6 +1,7 @@
 package io.sluice.datanode.engine;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.common.device.NodeReadings;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.access.Credentials;
@@ -42,12 +43,18 @@ public final class Engine {
   private final SavedViewStore savedViews;
   private final QueryDefinitions queryDefinitions;
   private final PointWriter writer;
+  private final NodeReadings readings;
   private final ConfigNodeClient configNode;
   private final ContinuousQueryStatements continuous;
   private final StatementExecutor statements;
 
   /** Creates an engine on top of the node's services. It starts no threads. */
-  public Engine(StatementExecutor.Ports ports, StatementExecutor.Options options, WallClock clock) {
+  public Engine(
+      StatementExecutor.Ports ports,
+      StatementExecutor.Options options,
+      NodeReadings readings,
+      WallClock clock) {
+    this.readings = readings;
     this.regions = ports.regions();
     this.running = ports.running();
     this.storage = options.storage();
@@ -57,7 +64,8 @@ public final class Engine {
     SeriesTypes types = new SeriesTypes(regions, known);
     this.writer =
         new PointWriter(
-            regions, storage, options.inferred(), types, devices, options.timesChecked());
+                regions, storage, options.inferred(), types, devices, options.timesChecked())
+            .watchedBy(readings);
     TemplateStatements templates =
         new TemplateStatements(regions, ports.configNode(), known, devices, definitions::spec);
     CatalogFunctions functions =
@@ -107,7 +115,8 @@ public final class Engine {
                 running,
                 limit,
                 memory,
-                regions::precision),
+                regions::precision,
+                readings),
             options,
             registry,
             clock);
@@ -118,6 +127,13 @@ public final class Engine {
   /** Returns the series that new continuous queries will create. */
   public AwaitedSeries awaitedResults() {
     return queryDefinitions::overlapsPendingTargets;
+  }
+
+  /** Limits the watch of each pipe to the series that it sends or whose summaries it sends. */
+  public void updateWatchScopes() {
+    if (readings.isWatching()) {
+      queryDefinitions.withSources().ifPresent(readings::updateScopes);
+    }
   }
 
   /** Creates the runner of continuous queries, which the caller must close. */

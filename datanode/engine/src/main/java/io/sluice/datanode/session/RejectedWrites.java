@@ -71,7 +71,7 @@ final class RejectedWrites {
      * @param writes number of rows, tablets or statements that were rejected
      */
     void record(String target, int writes, WriteOutcome outcome) {
-      problems.rejected(user, address, outcome);
+      problems.rejected(user, address, target, outcome);
       counters.computeIfAbsent(outcome.code(), RejectedWrites.this::register).increment(writes);
       if (shouldLog(new Cause(address, outcome.code()))) {
         LOG.warn(

@@ -264,6 +264,11 @@ public final class SessionWriter {
     record(null, WriteOutcome.refused(cause));
   }
 
+  /** Counts and logs a message that could not be parsed, with what identifies its device. */
+  public void reportMalformed(String origin, StatusException cause) {
+    record(origin, WriteOutcome.refused(cause));
+  }
+
   /** Counts and logs one row that the protocol could not parse. */
   public void reportMalformed(WriteOutcome rejection) {
     record(null, rejection);

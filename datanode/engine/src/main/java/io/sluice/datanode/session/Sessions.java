@@ -1,6 +1,7 @@
 package io.sluice.datanode.session;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.common.device.NodeReadings;
 import io.sluice.common.memory.HeapBudget;
 import io.sluice.common.net.LogText;
 import io.sluice.common.net.RefusalLog;
@@ -49,7 +50,8 @@ public final class Sessions {
       RunningQueries running,
       QueryLimit limit,
       QueryMemory memory,
-      Supplier<TimePrecision> precision) {}
+      Supplier<TimePrecision> precision,
+      NodeReadings readings) {}
 
   /**
    * The limits of sessions.
@@ -165,5 +167,10 @@ public final class Sessions {
   /** Returns what has recently gone wrong with the writes of all sessions. */
   public WriteProblems writeProblems() {
     return rejectedWrites.problems();
+  }
+
+  /** Notes that the operator has removed a series from its collector, so its end is no fault. */
+  public void deselect(String series) {
+    services.readings().deselect(series);
   }
 }

@@ -3,6 +3,7 @@ package io.sluice.datanode.session;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.write.WriteOutcome;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -11,97 +12,77 @@ import java.util.function.Supplier;
  * value, because they reach receivers and users that may not read them. Thread-safe.
  */
 public final class WriteProblems {
-  static final long STANDS_MS = 120_000;
-
-  /**
-   * Retried failures, typing errors and late rows are harmless unless they continue for this long.
-   */
-  static final long PERSISTENT_MS = 30_000;
-
-  private static final int PERSISTENT_WRITES_MIN = 5;
-
   private final MonotonicClock clock;
-  private final Run permanent = new Run();
-  private final Run temporary = new Run();
-  private final Run implausible = new Run();
+  private final RejectionRuns rejections = new RejectionRuns();
 
-  /**
-   * Events that follow each other closely. The text is that of the first, so that it does not keep
-   * changing.
-   */
-  private final class Run {
-    String text;
-    long firstAtMs;
-    long lastAtMs;
-    long count;
+  /** That of the first of the recent implausible timestamps, so that it does not keep changing. */
+  private String implausible;
 
-    void add(Supplier<String> description) {
-      if (standing().isEmpty()) {
-        text = description.get();
-        firstAtMs = clock.nowMs();
-        count = 0;
-      }
-      lastAtMs = clock.nowMs();
-      count++;
-    }
-
-    Optional<String> standing() {
-      return clock.nowMs() - lastAtMs < STANDS_MS ? Optional.ofNullable(text) : Optional.empty();
-    }
-
-    boolean persists() {
-      return count >= PERSISTENT_WRITES_MIN && lastAtMs - firstAtMs >= PERSISTENT_MS;
-    }
-  }
+  private long implausibleAtMs;
 
   WriteProblems(MonotonicClock clock) {
     this.clock = clock;
   }
 
-  synchronized void rejected(String user, String address, WriteOutcome outcome) {
+  /** Records a rejection; {@code target} is a device, a topic or null. */
+  synchronized void rejected(String user, String address, String target, WriteOutcome outcome) {
     int status = outcome.code();
     // A read-only node is a problem of its own.
     if (status != StatusCode.READ_ONLY) {
-      // A row that is older than the TTL is stored, and pipes send it.
-      Run run =
-          outcome.worthRetrying()
-                  || status == StatusCode.SQL_PARSE_ERROR
-                  || status == StatusCode.OUT_OF_TTL
-              ? temporary
-              : permanent;
-      run.add(
-          () ->
-              "writes of user %s from %s are rejected with status %d%s"
-                  .formatted(user, address, status, meaning(status)));
+      rejections.add(
+          "writes of user " + user + " from " + address + rejectedWith(status),
+          kindOf(outcome),
+          target,
+          clock.nowMs());
     }
+  }
+
+  private static RejectionRuns.Kind kindOf(WriteOutcome outcome) {
+    return switch (outcome.code()) {
+      case StatusCode.NO_PERMISSION -> RejectionRuns.Kind.FORBIDDEN;
+      // A row that is older than the TTL is stored, and pipes send it.
+      case StatusCode.SQL_PARSE_ERROR, StatusCode.OUT_OF_TTL -> RejectionRuns.Kind.IF_PERSISTENT;
+      default ->
+          outcome.worthRetrying() ? RejectionRuns.Kind.IF_PERSISTENT : RejectionRuns.Kind.AT_ONCE;
+    };
   }
 
   /** Records the failed login of a client that connects only in order to write. */
   public synchronized void refusedPublisher(String address, int status) {
-    temporary.add(
-        () ->
-            "logins of an MQTT client from %s are rejected with status %d%s"
-                .formatted(address, status, meaning(status)));
+    rejections.add(
+        "logins of an MQTT client from " + address + rejectedWith(status),
+        RejectionRuns.Kind.IF_PERSISTENT,
+        null,
+        clock.nowMs());
   }
 
-  synchronized void implausibleTime(String user, String address, String cause) {
-    implausible.add(() -> "in a write of user %s from %s, %s".formatted(user, address, cause));
+  void implausibleTime(String user, String address, String cause) {
+    implausible(() -> "in a write of user %s from %s, %s".formatted(user, address, cause));
   }
 
-  public synchronized void coarserUnit() {
-    implausible.add(
+  public void coarserUnit() {
+    implausible(
         () ->
             "points are stored in 1970, because a client uses a coarser unit of timestamps than the cluster");
   }
 
-  public synchronized Optional<String> rejections() {
-    return permanent
-        .standing()
-        .or(() -> temporary.persists() ? temporary.standing() : Optional.empty());
+  private synchronized void implausible(Supplier<String> text) {
+    implausible = implausibleTimes().orElseGet(text);
+    implausibleAtMs = clock.nowMs();
+  }
+
+  /** Returns one text for each cause of recent rejections. */
+  public synchronized List<String> rejections() {
+    return rejections.problems(clock.nowMs());
   }
 
   public synchronized Optional<String> implausibleTimes() {
-    return implausible.standing();
+    return Optional.ofNullable(implausible)
+        .filter(text -> clock.nowMs() - implausibleAtMs < RejectionRuns.STANDS_MS);
+  }
+
+  private static String rejectedWith(int status) {
+    return " are rejected with status " + status + meaning(status);
   }
 
   private static String meaning(int status) {

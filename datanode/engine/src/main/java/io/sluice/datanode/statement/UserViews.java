@@ -113,7 +113,7 @@ public final class UserViews {
     return new UserView(
         writer,
         queries,
-        new IntoQueries(queries, timed, new CopiedPoints(writer)),
+        new IntoQueries(queries, timed, new CopiedPoints(writer.unwatched())),
         new SchemaStatements(
             new MeteredListings(seen, limit, false),
             shared.types(),

@@ -1,5 +1,6 @@
 package io.sluice.datanode.write;
 
+import io.sluice.common.device.NodeReadings;
 import io.sluice.common.net.RefusalLog;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
@@ -28,6 +29,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 
 /**
  * Writes points to the logs of their regions. The rows of one call become one entry per region;
@@ -49,6 +51,7 @@ public final class PointWriter {
   private final TemplateDevices templates;
   private final WrittenTimes times;
   private final TemplateDevices.ExtensionCheck extensionCheck;
+  private final Consumer<LogEntry> onStored;
 
   public PointWriter(
       ClusterRegions regions,
@@ -69,10 +72,14 @@ public final class PointWriter {
             new RefusalLog(MonotonicClock.SYSTEM),
             new AtomicReference<>(() -> {}));
     this.extensionCheck = (template, measurement, created) -> {};
+    this.onStored = entry -> {};
   }
 
   private PointWriter(
-      PointWriter base, ClusterRegions regions, TemplateDevices.ExtensionCheck extensionCheck) {
+      PointWriter base,
+      ClusterRegions regions,
+      TemplateDevices.ExtensionCheck extensionCheck,
+      Consumer<LogEntry> onStored) {
     this.regions = regions;
     this.storage = base.storage;
     this.inferred = base.inferred;
@@ -80,6 +87,7 @@ public final class PointWriter {
     this.templates = base.templates;
     this.times = base.times;
     this.extensionCheck = extensionCheck;
+    this.onStored = onStored;
   }
 
   /**
@@ -87,7 +95,17 @@ public final class PointWriter {
    * check} accepts it.
    */
   public PointWriter restrictedBy(ClusterRegions restricted, TemplateDevices.ExtensionCheck check) {
-    return new PointWriter(this, restricted, check);
+    return new PointWriter(this, restricted, check, onStored);
+  }
+
+  /** Returns a writer whose points are readings of devices. */
+  public PointWriter watchedBy(NodeReadings readings) {
+    return new PointWriter(this, regions, extensionCheck, new StoredRows(readings));
+  }
+
+  /** Returns a writer for points that are no readings, such as results and loaded files. */
+  public PointWriter unwatched() {
+    return new PointWriter(this, regions, extensionCheck, entry -> {});
   }
 
   /** Turns the check of timestamps on or off, also for the writers derived from this one. */
@@ -217,16 +235,15 @@ public final class PointWriter {
     if (refusal != null) {
       return CompletableFuture.completedFuture(WriteOutcome.of(refusal));
     }
-    CompletableFuture<ApplyResult> proposed;
+    CompletableFuture<WriteOutcome> proposed;
     try {
       times.check(row.time());
-      RegionAccess region = regions.regionForWriting(row.device());
-      proposed = region.propose(new LogEntry.InsertRows(List.of(row)));
+      proposed =
+          propose(regions.regionForWriting(row.device()), new LogEntry.InsertRows(List.of(row)));
     } catch (StatusException e) {
       return CompletableFuture.completedFuture(WriteOutcome.refused(e));
     }
     return proposed
-        .thenApply(WriteOutcome::of)
         .thenCompose(
             outcome ->
                 outcome.done() || outcome.again()
@@ -529,9 +546,22 @@ public final class PointWriter {
 
   private CompletableFuture<WriteOutcome> propose(String device, LogEntry entry) {
     try {
-      return regions.regionForWriting(device).propose(entry).thenApply(WriteOutcome::of);
+      return propose(regions.regionForWriting(device), entry);
     } catch (StatusException e) {
       return CompletableFuture.completedFuture(WriteOutcome.refused(e));
     }
+  }
+
+  private CompletableFuture<WriteOutcome> propose(RegionAccess region, LogEntry entry) {
+    return region
+        .propose(entry)
+        .thenApply(
+            result -> {
+              WriteOutcome outcome = WriteOutcome.of(result);
+              if (outcome.done()) {
+                onStored.accept(entry);
+              }
+              return outcome;
+            });
   }
 }

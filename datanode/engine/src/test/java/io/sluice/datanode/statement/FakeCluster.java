@@ -2,6 +2,7 @@ package io.sluice.datanode.statement;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.sluice.common.device.NodeReadings;
 import io.sluice.common.node.DailyUsage;
 import io.sluice.common.rights.Privilege;
 import io.sluice.common.rpc.Catalog;
@@ -13,6 +14,7 @@ import io.sluice.common.rpc.UserInfo;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TrustedTime;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.access.Credentials;
@@ -92,6 +94,12 @@ public final class FakeCluster extends FakeDatabases {
         true);
   }
 
+  /** Advances only when a test changes it. */
+  public long watchedMs;
+
+  public final NodeReadings readings =
+      new NodeReadings(1, TimePrecision.MILLISECOND, () -> watchedMs, () -> watchedMs);
+
   final FakeSinkProbe sinkProbe = new FakeSinkProbe();
 
   public Engine engine() {
@@ -128,6 +136,7 @@ public final class FakeCluster extends FakeDatabases {
             nodes -> Set.of(),
             List::of),
         options,
+        readings,
         clock());
   }
 

@@ -1,5 +1,6 @@
 package io.sluice.datanode.pipe;
 
+import io.sluice.common.device.KnownDevices;
 import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.rpc.SenderContact;
@@ -15,7 +16,6 @@ import io.sluice.sync.receiver.contact.SenderContacts;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.function.Supplier;
-import org.apache.thrift.TBaseHelper;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,6 +56,9 @@ public final class SenderReporter implements AutoCloseable {
       if (answer.isSetDirectives()) {
         report.getContacts().forEach(contact -> direct(contact, answer.getDirectives()));
       }
+      if (answer.isSetDevices()) {
+        report.getContacts().forEach(contact -> list(contact, answer.getDevices()));
+      }
     } catch (StatusException e) {
       LOG.debug("The senders were not reported, which will be retried: {}", e.getMessage());
       contacts.putBack(report);
@@ -65,8 +68,15 @@ public final class SenderReporter implements AutoCloseable {
   private void direct(SenderContact contact, Map<String, ByteBuffer> byChannel) {
     ByteBuffer open = byChannel.get(contact.getChannel());
     if (open != null) {
-      byte[] bytes = TBaseHelper.byteBufferToByteArray(open);
-      contacts.direct(contact, Fields.decode(bytes, ManagementBytes::readDirectives));
+      contacts.direct(
+          contact, Fields.decode(Fields.bytesOf(open), ManagementBytes::readDirectives));
+    }
+  }
+
+  private void list(SenderContact contact, Map<String, ByteBuffer> byChannel) {
+    ByteBuffer known = byChannel.get(contact.getChannel());
+    if (known != null && contact.isSetDevices()) {
+      contacts.list(contact, Fields.decode(Fields.bytesOf(known), KnownDevices::read));
     }
   }
 

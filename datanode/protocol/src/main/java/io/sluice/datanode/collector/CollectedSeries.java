@@ -188,6 +188,11 @@ final class CollectedSeries implements SeriesStore {
   }
 
   @Override
+  public void deselect(Variable variable) {
+    sessions.deselect(variable.series());
+  }
+
+  @Override
   public void mark(SortedMap<Long, Boolean> online) throws IOException {
     queue.writeDurably(
         List.of(),

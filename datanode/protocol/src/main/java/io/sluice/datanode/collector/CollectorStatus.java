@@ -7,6 +7,7 @@ import io.sluice.common.problem.Finding;
 import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.rpc.CollectorInfo;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.value.Quality;
 import io.sluice.datanode.collector.config.CollectorSettings;
 import io.sluice.datanode.collector.core.Batch;
 import io.sluice.datanode.collector.core.ClockOffsets;
@@ -20,10 +21,12 @@ import io.sluice.datanode.collector.core.Variable;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -50,6 +53,9 @@ final class CollectorStatus implements Recorder.Listener {
 
   /** By browse path. An entry stays until a value of the variable is stored. */
   private final Map<String, String> rejectedValues = new HashMap<>();
+
+  /** The browse paths of the variables whose latest quality is bad. */
+  private final Set<String> bad = new HashSet<>();
 
   private final RefusalLog logged;
   private SortedMap<String, String> rejectedVariables = new TreeMap<>();
@@ -151,6 +157,7 @@ final class CollectorStatus implements Recorder.Listener {
     rejectedVariables = rejected;
     events.remove(Event.SEARCH);
     rejectedValues.keySet().retainAll(subscription.paths());
+    bad.retainAll(subscription.paths());
     variables = subscription.items().size();
     buffer = OptionalLong.of(Math.min(subscription.buffer(), subscription.timing().lifetime()));
     undersized = subscription.buffer() < subscription.timing().publishing();
@@ -168,6 +175,9 @@ final class CollectorStatus implements Recorder.Listener {
           && (rejected.isEmpty() || !rejected.containsKey(sample.variable()))) {
         storedValues++;
         rejectedValues.remove(sample.variable().path());
+        bad.remove(sample.variable().path());
+      } else if (sample.quality() == Quality.BAD) {
+        bad.add(sample.variable().path());
       }
     }
     rejected.forEach(this::rejectedValue);
@@ -225,6 +235,10 @@ final class CollectorStatus implements Recorder.Listener {
             () ->
                 Optional.of("it has no variables")
                     .filter(text -> buffer.isPresent() && variables == 0))
+        .or(
+            () ->
+                Optional.of("all its variables have bad quality")
+                    .filter(text -> variables > 0 && bad.size() >= variables))
         .ifPresent(cause -> findings.add(new Finding(ProblemCode.COLLECTOR_DOWN, cause)));
     if (connected && progress.lagsAt(measuredAt)) {
       findings.add(new Finding(ProblemCode.COLLECTOR_LAG, "values arrive more than a minute late"));

@@ -154,6 +154,7 @@ final class MonitoredItems {
             .map(Subscription.Item::variable)
             .filter(one -> !present.contains(one.path()))
             .toList();
+    noteDeselected(gone.stream());
     var marks = new Batch();
     gone.forEach(
         one ->
@@ -180,6 +181,7 @@ final class MonitoredItems {
               }
             });
 
+    noteDeselected(removed.stream().map(Subscription.Item::variable));
     write(new Batch(List.of(), removed.stream().map(this::endOf).toList()));
     Subscription reduced =
         before.with(
@@ -193,6 +195,10 @@ final class MonitoredItems {
     save(reduced.reserving(added.size(), host.namespaces()));
     server.unmonitor(before.id(), removed.stream().map(Subscription.Item::id).toList());
     save(conclude(add(ledger.subscription(), added, result), result));
+  }
+
+  private void noteDeselected(Stream<Variable> ended) {
+    ended.filter(one -> !settings.nodes().selects(one.path())).forEach(context.series()::deselect);
   }
 
   /** A variable that is still selected may have failed at any time since the last search. */

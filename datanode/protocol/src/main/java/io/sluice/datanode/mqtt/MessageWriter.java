@@ -238,7 +238,7 @@ final class MessageWriter {
         new StatusException(
             StatusCode.ILLEGAL_PARAMETER,
             "MQTT topic " + LogText.sanitize(message.topic, TOPIC_CHARS_SHOWN) + ": " + problem);
-    writer.reportMalformed(cause);
+    writer.reportMalformed(message.topic, cause);
     return WriteOutcome.refused(cause);
   }
 

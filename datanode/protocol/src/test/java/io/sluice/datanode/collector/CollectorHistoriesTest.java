@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.common.problem.Finding;
 import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.value.Quality;
+import io.sluice.datanode.collector.core.Batch;
 import io.sluice.datanode.collector.core.Notification;
+import io.sluice.datanode.collector.core.Subscription;
 import io.sluice.datanode.collector.core.Ticks;
 import java.util.List;
 import java.util.Map;
@@ -320,5 +322,21 @@ class CollectorHistoriesTest {
 
     assertThat(repeatedMs).isGreaterThan(startMs);
     assertThat(plant.points("constant@quality")).containsEntry(repeatedMs + 1, Quality.STALE);
+  }
+
+  @Test
+  void aServerWhoseVariablesAreAllBadIsDown() throws Exception {
+    start(FakePlc.Traits.CAPABLE);
+    var batch = new Batch();
+    for (Subscription.Item item : plant.subscription().orElseThrow().items().values()) {
+      assertThat(plant.status.findings()).isEmpty();
+      batch.samples().add(Batch.Sample.ofQuality(item.variable(), 0, Quality.BAD));
+      plant.status.stored(batch, Map.of());
+    }
+    assertThat(plant.status.findings())
+        .extracting(Finding::code)
+        .containsExactly(ProblemCode.COLLECTOR_DOWN);
+    plant.run(10);
+    assertThat(plant.status.findings()).isEmpty();
   }
 }

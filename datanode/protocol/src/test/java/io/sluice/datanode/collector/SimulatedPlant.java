@@ -237,6 +237,9 @@ final class SimulatedPlant implements SeriesStore, StateStore {
   }
 
   @Override
+  public void deselect(Variable variable) {}
+
+  @Override
   public void mark(SortedMap<Long, Boolean> online) {
     tempt();
     online.forEach((time, value) -> points(Quality.ONLINE).put(time / Ticks.MS, value));

@@ -347,7 +347,9 @@ class MqttListenerTest extends MqttFixture {
       client.expectClosed();
     }
 
-    assertThat(sessions.writeProblems().rejections().orElseThrow())
+    assertThat(sessions.writeProblems().rejections())
+        .singleElement()
+        .asString()
         .contains("MQTT", "127.0.0.1", "password");
     assertThat(log.list).hasSize(2);
   }

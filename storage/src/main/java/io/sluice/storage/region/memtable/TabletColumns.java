@@ -3,9 +3,11 @@ package io.sluice.storage.region.memtable;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.point.WiderType;
+import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.entry.LogEntry.InsertTablet;
 import java.io.IOException;
 import java.lang.reflect.Array;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +32,37 @@ public final class TabletColumns {
       throw new MalformedTabletException(
           "the times of the tablet for " + tablet.device() + " cannot be read", e);
     }
+  }
+
+  /**
+   * Returns the last row of a valid tablet, if it can be read without decoding the others. That
+   * needs the plain layout, no texts, and a value in each column of that row.
+   */
+  public static Optional<LogEntry.Row> lastRow(InsertTablet tablet) {
+    int rows = tablet.rows();
+    if (rows == 0
+        || tablet.layout().encoded()
+        || tablet.columns().stream().anyMatch(column -> column.type().isBinary())) {
+      return Optional.empty();
+    }
+    ByteBuffer in = TabletDecoder.bigEndian(tablet.values());
+    List<Object> values = new ArrayList<>(tablet.columns().size());
+    for (SeriesSpec column : tablet.columns()) {
+      in.position(in.position() + (rows - 1) * TabletDecoder.widthBytes(column.type()));
+      values.add(Array.get(TabletDecoder.readPlain(in, column.type(), 1), 0));
+    }
+    while (in.hasRemaining()) {
+      if (in.get() != 0) {
+        byte[] nulls = new byte[rows / Byte.SIZE + 1];
+        in.get(nulls);
+        if (TabletDecoder.isNull(nulls, rows - 1)) {
+          return Optional.empty();
+        }
+      }
+    }
+    long time = TabletDecoder.bigEndian(tablet.times()).getLong((rows - 1) * Long.BYTES);
+    return Optional.of(
+        new LogEntry.Row(tablet.device(), tablet.aligned(), time, tablet.columns(), values));
   }
 
   /**

@@ -4,6 +4,7 @@ import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.sluice.common.collect.LastUsed;
+import io.sluice.common.device.DeviceReport;
 import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.pipe.FindingConverter;
 import io.sluice.common.problem.Finding;
@@ -73,6 +74,9 @@ public final class ContactRecorder extends ChannelDuplexHandler {
 
   /** The answers to inspections that the next heartbeat reports, by request. */
   private final Map<Long, ByteBuffer> answers = new LastUsed<>(Outcomes.REQUESTS_MAX);
+
+  /** The latest report of devices; null if there was none. A heartbeat takes its changes. */
+  private DeviceReport devices;
 
   /** The directives that were last sent on this connection; null if there were none. */
   private Frame.Directives directed;
@@ -151,6 +155,8 @@ public final class ContactRecorder extends ChannelDuplexHandler {
       condition = heartbeat.condition();
     } else if (message instanceof Frame.Problems report) {
       problems = new ReportedProblems(report, contacts.nowMs());
+    } else if (message instanceof Frame.Devices frame) {
+      devices = frame.report();
     } else if (message instanceof Frame.Inspected answer) {
       answers.put(answer.requestId(), answer.table());
     } else if (message instanceof Frame.Status report) {
@@ -236,6 +242,16 @@ public final class ContactRecorder extends ChannelDuplexHandler {
                 open -> {
                   var unused = ctx.write(open, ctx.voidPromise());
                 });
+      }
+      if (devices != null) {
+        heartbeat.addToDevices(Fields.encode(devices::write));
+        contacts
+            .takeDevices(heartbeat, devices)
+            .ifPresent(
+                list -> {
+                  var unused = ctx.write(list, ctx.voidPromise());
+                });
+        devices = devices.unchanged();
       }
       contacts.add(heartbeat);
     } else if (message instanceof Frame.Applied applied && applied.end() >= firstFileEnd) {

@@ -2,6 +2,8 @@ package io.sluice.sync.receiver.contact;
 
 import io.netty.channel.Channel;
 import io.sluice.common.collect.LastUsed;
+import io.sluice.common.device.DeviceReport;
+import io.sluice.common.device.KnownDevices;
 import io.sluice.common.rpc.DeviceOverwrite;
 import io.sluice.common.rpc.RefusedPeer;
 import io.sluice.common.rpc.SenderContact;
@@ -11,12 +13,14 @@ import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.Outcomes;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.value.Fields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * Collects observations of senders between two reports. Of each connection, only the latest state
@@ -28,6 +32,9 @@ public final class SenderContacts {
   /** Keeps a report below the size limit of a call. */
   private static final int REPORTED_MAX = 4_000;
 
+  /** If further reports of devices are dropped, the ConfigNode notices the gap. */
+  private static final int DEVICE_REPORTS_MAX = 3;
+
   private static final int REFUSED_MAX = 200;
   private static final int OVERWRITES_MAX = 1_000;
   private static final int UNRESOLVED_MAX = 1_000;
@@ -38,7 +45,8 @@ public final class SenderContacts {
   private final Map<List<?>, DeviceOverwrite> overwrites = new LastUsed<>(OVERWRITES_MAX);
   private final Map<List<?>, Boolean> unresolved = new LastUsed<>(UNRESOLVED_MAX);
   private final Map<String, Channel> channels = new ConcurrentHashMap<>();
-  private final WaitingDirectives waiting = new WaitingDirectives();
+  private final WaitingFrames<Frame.Directives> directives = new WaitingFrames<>();
+  private final WaitingFrames<Frame.DeviceList> deviceLists = new WaitingFrames<>();
   private volatile boolean reported;
 
   public SenderContacts(MonotonicClock clock) {
@@ -85,6 +93,13 @@ public final class SenderContacts {
     }
     if (earlier.isSetAnswers() && earlier.getAnswersSize() <= Outcomes.REQUESTS_MAX) {
       earlier.getAnswers().forEach(later::putToAnswers);
+    }
+    if (earlier.isSetDevices() && later.isSetDevices()) {
+      later.setDevices(
+          Stream.concat(
+                  earlier.getDevices().stream().distinct().limit(DEVICE_REPORTS_MAX),
+                  later.getDevices().stream())
+              .toList());
     }
     return earlier.isSetDataAtMs() && !later.isSetDataAtMs()
         ? later.setDataAtMs(earlier.getDataAtMs())
@@ -156,7 +171,7 @@ public final class SenderContacts {
   public void direct(SenderContact contact, List<Directive> open) {
     var frame = new Frame.Directives(open);
     // The connection may be closing, so the directives wait in any case.
-    waiting.put(contact, frame, clock.nowMs());
+    directives.put(contact, WaitingFrames.ANY_NODE, frame, clock.nowMs());
     Channel channel = channels.get(contact.getChannel());
     if (channel != null) {
       channel.writeAndFlush(frame);
@@ -164,6 +179,26 @@ public final class SenderContacts {
   }
 
   Optional<Frame.Directives> takeDirectives(SenderContact contact) {
-    return waiting.take(contact, clock.nowMs());
+    return directives.take(contact, WaitingFrames.ANY_NODE, clock.nowMs());
+  }
+
+  /**
+   * Sends a DataNode of a sender the known devices, now or with the answer to its next heartbeat.
+   */
+  @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the channel.
+  public void list(SenderContact contact, KnownDevices known) {
+    var frame = new Frame.DeviceList(known);
+    Channel channel = channels.get(contact.getChannel());
+    if (channel != null) {
+      channel.writeAndFlush(frame);
+    } else {
+      int node =
+          Fields.decode(Fields.bytesOf(contact.getDevices().get(0)), DeviceReport::read).node();
+      deviceLists.put(contact, node, frame, clock.nowMs());
+    }
+  }
+
+  Optional<Frame.DeviceList> takeDevices(SenderContact contact, DeviceReport report) {
+    return deviceLists.take(contact, report.node(), clock.nowMs());
   }
 }

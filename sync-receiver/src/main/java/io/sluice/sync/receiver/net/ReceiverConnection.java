@@ -213,7 +213,8 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
     } else if (heartbeats != null
         && ((frame instanceof Frame.Status && version >= Opening.VERSION_5)
             || ((frame instanceof Frame.Problems || frame instanceof Frame.Inspected)
-                && version >= Opening.VERSION_6))) {
+                && version >= Opening.VERSION_6)
+            || (frame instanceof Frame.Devices && version >= Opening.VERSION_7))) {
       // ContactRecorder reports it with the next accepted heartbeat.
       return;
     } else if (heartbeats == null || !(frame instanceof Frame.Heartbeat)) {

@@ -2,6 +2,8 @@ package io.sluice.sync.sender.net;
 
 import io.netty.channel.EventLoop;
 import io.sluice.common.config.HostPort;
+import io.sluice.common.device.DeviceReporter;
+import io.sluice.common.device.KnownDevices;
 import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.sync.BackupRounds;
 import io.sluice.common.sync.PipeCondition;
@@ -22,6 +24,7 @@ import io.sluice.sync.sender.core.link.Allowance;
 import io.sluice.sync.sender.core.link.ConnectTurns;
 import io.sluice.sync.sender.report.Measurement;
 import io.sluice.sync.sender.report.Reception;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -68,6 +71,9 @@ public final class HeartbeatLink {
 
     /** Returns the answers to the inspections that are still open. */
     List<Frame.Inspected> answers();
+
+    /** Returns what reports the watched devices, if this node watches any. */
+    Optional<DeviceReporter> devices();
 
     /** Handles the receiver's open directives. */
     void directed(UUID receiver, List<Directive> open);
@@ -201,6 +207,8 @@ public final class HeartbeatLink {
     return provisional
         || pipe.state() != sentState
         || !pipe.problems().equals(sentProblems)
+        || (version >= Opening.VERSION_7
+            && pipe.devices().filter(DeviceReporter::isAsked).isPresent())
         || (version >= Opening.VERSION_5 && !pipe.status().equals(sentStatus));
   }
 
@@ -266,6 +274,12 @@ public final class HeartbeatLink {
     if (version >= Opening.VERSION_5 && !(used && status.equals(sentStatus))) {
       status.map(Frame.Status::new).ifPresent(connection::send);
     }
+    if (version >= Opening.VERSION_7) {
+      pipe.devices()
+          .flatMap(devices -> devices.next(!used))
+          .map(Frame.Devices::new)
+          .ifPresent(connection::send);
+    }
     sentStatus = status;
     used = true;
     if (version >= Opening.VERSION_6) {
@@ -309,12 +323,25 @@ public final class HeartbeatLink {
       backups = report.rounds();
     } else if (frame instanceof Frame.Directives directives && receiver != null) {
       pipe.directed(receiver, directives.open());
+    } else if (frame instanceof Frame.DeviceList list && receiver != null) {
+      pipe.devices().ifPresent(devices -> continueWith(devices, list.known()));
     } else if (frame.equals(SenderIntroduction.UNSUPPORTED)) {
       health = Health.NORMAL;
       giveUp(SenderIntroduction.UNSUPPORTED.text());
       schedule.unsupported(clock.nowMs());
     } else if (frame instanceof Frame.Refused refused) {
       refused(refused);
+    }
+  }
+
+  private void continueWith(DeviceReporter devices, KnownDevices known) {
+    try {
+      devices.received(known);
+    } catch (IOException e) {
+      LOG.warn(
+          "pipe {}: cannot read the receiver's list of devices: {}",
+          introduction.pipeName(),
+          e.toString());
     }
   }
 

@@ -106,6 +106,24 @@ public final class QueryGraph {
             .toList();
   }
 
+  /**
+   * Returns ordinary patterns together with the sources of the queries whose results they include
+   * completely.
+   */
+  public List<PathPattern> withSources(List<PathPattern> patterns) {
+    List<PathPattern> unquoted = patterns.stream().map(Footprint::unquoted).toList();
+    Stream<PathPattern> sources =
+        queries.keySet().stream()
+            .filter(
+                name ->
+                    queries.get(name).targets().stream()
+                        .allMatch(target -> includes(unquoted, target)))
+            .flatMap(name -> upstream(name, Link.ACCIDENTAL).stream())
+            .flatMap(name -> queries.get(name).sources().stream())
+            .map(Footprint::quotedSource);
+    return Stream.concat(patterns.stream(), sources).distinct().toList();
+  }
+
   /** Returns a query and those on which it depends through links of at least this strength. */
   private Set<String> upstream(String name, Link weakest) {
     Set<String> found = new LinkedHashSet<>(List.of(name));

@@ -50,7 +50,7 @@ final class LoadWriter {
       LoadProgress progress) {
     this.regions = regions;
     this.progress = progress;
-    this.writer = writer;
+    this.writer = writer.unwatched();
     this.memory = memory;
     this.skipsMismatches = skipsMismatches;
   }

@@ -21,27 +21,46 @@ import io.sluice.datanode.statement.sender.Listing.Column;
 import io.sluice.sql.statement.ProblemStatement;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.tsfile.enums.TSDataType;
 
 /** Executes SHOW PROBLEMS and the statements about webhooks and silences. Thread-safe. */
 public final class ProblemStatements {
+  private static final List<Column<ProblemInfo>> IDENTITY =
+      List.of(
+          new Column<>("Severity", Listing.Type.KEYWORD, row -> code(row).severity().name()),
+          new Column<>("Code", Listing.Type.KEYWORD, row -> row.getFinding().getCode()),
+          new Column<>("Kind", Listing.Type.KEYWORD, ProblemInfo::getKind),
+          new Column<>("Subject", Listing.Type.TEXT, ProblemInfo::getSubject),
+          new Column<>("Since", Listing.Type.TIME, ProblemInfo::getSinceMs));
+  private static final Column<ProblemInfo> TEXT =
+      new Column<>("Text", Listing.Type.TEXT, row -> row.getFinding().getText());
+  private static final Column<ProblemInfo> CLUSTER_ID =
+      new Column<>("ClusterId", Listing.Type.TEXT, ProblemInfo::getClusterId);
+
   private static final Listing<ProblemInfo> PROBLEMS =
-      new Listing<>(
+      listing(
           "SHOW PROBLEMS",
-          "Severity = 'CRITICAL'",
           List.of(
-              new Column<>("Severity", Listing.Type.KEYWORD, row -> code(row).severity().name()),
-              new Column<>("Code", Listing.Type.KEYWORD, row -> row.getFinding().getCode()),
-              new Column<>("Kind", Listing.Type.KEYWORD, ProblemInfo::getKind),
-              new Column<>("Subject", Listing.Type.TEXT, ProblemInfo::getSubject),
-              new Column<>("Since", Listing.Type.TIME, ProblemInfo::getSinceMs),
-              new Column<>("Text", Listing.Type.TEXT, row -> row.getFinding().getText()),
+              TEXT,
               new Column<>("Remedy", Listing.Type.TEXT, row -> code(row).remedy()),
               new Column<>(
                   "SilencedUntil",
                   Listing.Type.TIME,
                   row -> row.isSetSilencedUntilMs() ? row.getSilencedUntilMs() : null),
-              new Column<>("ClusterId", Listing.Type.TEXT, ProblemInfo::getClusterId)));
+              CLUSTER_ID));
+
+  private static final Listing<ProblemInfo> HISTORY =
+      listing(
+          "SHOW PROBLEM HISTORY",
+          List.of(
+              new Column<>("Ended", Listing.Type.TIME, ProblemInfo::getEndedMs),
+              new Column<>(
+                  "Seconds",
+                  Listing.Type.NUMBER,
+                  row -> Math.max(0, row.getEndedMs() - row.getSinceMs()) / 1_000),
+              TEXT,
+              CLUSTER_ID));
 
   private final ConfigNodeClient configNode;
   private final ClusterRegions cluster;
@@ -57,14 +76,17 @@ public final class ProblemStatements {
   public StatementResult execute(ProblemStatement statement, String user, ZoneId zone)
       throws StatusException {
     cluster.features().require(Feature.PROBLEMS);
-    if (statement instanceof ProblemStatement.Show show) {
-      ProblemsResp answer = configNode.read(node -> node.getProblems());
-      RemoteFailure.check(answer.getStatus());
+    var base = new TimeBase(zone, cluster.precision());
+    if (statement instanceof ProblemStatement.OfDevices ofDevices) {
+      cluster.features().require(Feature.WATCHED_DEVICES);
+      return new DeviceStatements(configNode).execute(ofDevices, user, base);
+    } else if (statement instanceof ProblemStatement.Show show) {
       return PROBLEMS.show(
-          answer.getProblems().stream(),
-          show.where(),
-          show.rows(),
-          new TimeBase(zone, cluster.precision()));
+          rows(configNode.read(node -> node.getProblems())), show.where(), show.rows(), base);
+    } else if (statement instanceof ProblemStatement.ShowHistory show) {
+      cluster.features().require(Feature.WATCHED_DEVICES);
+      return HISTORY.show(
+          rows(configNode.read(node -> node.getProblemHistory())), show.where(), show.rows(), base);
     } else if (statement instanceof ProblemStatement.ShowWebhooks) {
       return webhooks(zone);
     } else if (statement instanceof ProblemStatement.ShowSilences) {
@@ -73,6 +95,18 @@ public final class ProblemStatements {
     NotificationCall call = call(statement, user);
     RemoteFailure.check(configNode.call(node -> node.manageNotifications(call)));
     return new StatementResult.Done();
+  }
+
+  private static Listing<ProblemInfo> listing(String statement, List<Column<ProblemInfo>> further) {
+    return new Listing<>(
+        statement,
+        "Severity = 'CRITICAL'",
+        Stream.concat(IDENTITY.stream(), further.stream()).toList());
+  }
+
+  private static Stream<ProblemInfo> rows(ProblemsResp answer) throws StatusException {
+    RemoteFailure.check(answer.getStatus());
+    return answer.getProblems().stream();
   }
 
   private NotificationCall call(ProblemStatement statement, String user) throws StatusException {

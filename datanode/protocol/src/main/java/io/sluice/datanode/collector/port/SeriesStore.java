@@ -33,6 +33,9 @@ public interface SeriesStore {
   /** Returns the latest sample of each variable that has one. */
   List<Batch.Sample> latest(List<Variable> variables) throws IOException;
 
+  /** Notes that the operator has removed a variable from the selection, so its end is no fault. */
+  void deselect(Variable variable);
+
   /** Writes points of {@code @online}. */
   void mark(SortedMap<Long, Boolean> online) throws IOException;
 

@@ -1,8 +1,8 @@
-/** @file The page of one edge: its problems, its settings, the requests to it and its outages. */
+/** @file The page of one edge: its problems, its devices, its settings, the requests to it and its outages. */
 import { may } from "../app/access.js";
 import { execute } from "../app/api.js";
 import { href } from "../app/route.js";
-import { toneOf } from "../problems/problems.js";
+import { showIfSupported, toneOf } from "../problems/problems.js";
 import { quoteName, quoteText } from "../sql/quote.js";
 import { snippet } from "../sql/snippet.js";
 import { badge, button, definitions, section } from "../ui/controls.js";
@@ -19,6 +19,7 @@ import {
 import { emptyState, notice } from "../ui/states.js";
 import { Table } from "../ui/table.js";
 import { configurationCard } from "./configuration.js";
+import { deviceTable } from "./devices.js";
 import { requestButtons, requestTable } from "./requests.js";
 import { loadFleet, stateBadge } from "./senders.js";
 import { changeSettings, settingsList } from "./settings.js";
@@ -50,10 +51,11 @@ export function edgePage(parameters, signal) {
   /** @type {import("./view.js").LiveView} */
   const view = liveView((request) => loadEdge(parameters, request), content, signal);
   const outageTable = new Table({ label: "Outages", columns: OUTAGE_COLUMNS, redraw: view.draw });
+  const devicesTable = deviceTable(view);
   const requestsTable = requestTable(false, view);
 
   /** @param {Awaited<ReturnType<typeof loadEdge>>} edge */
-  function content({ sender, requests, outages }) {
+  function content({ sender, devices, requests, outages }) {
     if (!sender) {
       const back = h("a", { class: "button", href: href("fleet") }, "Go to Fleet");
       return emptyState(
@@ -74,6 +76,7 @@ export function edgePage(parameters, signal) {
         settings(sender, view.refresh),
         section("Details", details(sender)),
       ),
+      devices.length > 0 && section("Devices", devicesTable.view(devices)),
       isManaged(sender) && configurationCard(sender, view.refresh),
       h(
         "section",
@@ -114,8 +117,14 @@ async function loadEdge(parameters, signal) {
       : [];
     return rows.filter((row) => row.ClusterId === clusterId && row.Pipe === sender?.row.Pipe);
   };
-  const [requests, outages] = await Promise.all([history("REQUESTS"), history("OUTAGES")]);
-  return { sender, requests, outages };
+  const [devices, requests, outages] = await Promise.all([
+    sender?.row.Status
+      ? showIfSupported(`SHOW SENDER DEVICES ${quoteText(clusterId ?? "")}`, signal)
+      : [],
+    history("REQUESTS"),
+    history("OUTAGES"),
+  ]);
+  return { sender, devices, requests, outages };
 }
 
 /** @param {Sender} sender */

@@ -5,20 +5,42 @@ import { href } from "../app/route.js";
 import { liveView, showRows, timeColumn } from "../fleet/view.js";
 import { quoteText } from "../sql/quote.js";
 import { snippet } from "../sql/snippet.js";
-import { badge, button, dropDown, field, pageHeader } from "../ui/controls.js";
+import { badge, button, dropDown, field, pageHeader, segments } from "../ui/controls.js";
 import { openForm } from "../ui/dialog.js";
 import { h } from "../ui/dom.js";
 import { formatUtc } from "../ui/format.js";
 import { emptyState, notice } from "../ui/states.js";
 import { Table } from "../ui/table.js";
-import { toneOf } from "./problems.js";
+import { historyView } from "./history.js";
+import { subjectOf, toneOf } from "./problems.js";
 
 /** @typedef {import("../app/api.js").Row} Row */
 
 const DURATIONS = { "2h": "2 hours", "24h": "24 hours", "7d": "7 days", "1y": "1 year" };
 
+const CURRENT = "Current";
+const HISTORY = "History";
+
 /** @type {import("../app/route.js").Page} */
-export function problemsPage(_parameters, signal) {
+export function problemsPage(parameters, signal) {
+  const chosen = parameters.get("view") === HISTORY ? HISTORY : CURRENT;
+  const view = (chosen === HISTORY ? historyView : currentView)(parameters, signal);
+  const choose = (/** @type {string} */ name) =>
+    (location.hash = href("problems", name === CURRENT ? {} : { view: name }));
+  return h(
+    "div",
+    { class: "page" },
+    pageHeader(
+      "Problems",
+      segments("View", [CURRENT, HISTORY], chosen, choose),
+      h("div", { class: "row end" }, view.controls),
+    ),
+    view.element,
+  );
+}
+
+/** @type {import("../fleet/view.js").ViewFactory} */
+function currentView(_parameters, signal) {
   /** @type {import("../fleet/view.js").LiveView} */
   const view = liveView(
     (request) =>
@@ -35,7 +57,7 @@ export function problemsPage(_parameters, signal) {
         cell: (row) => badge(toneOf(row), row.Code ?? ""),
         sortKey: (row) => row.Code ?? null,
       },
-      { title: "Subject", cell: subject, sortKey: (row) => row.Subject ?? null },
+      { title: "Subject", cell: subjectOf, sortKey: (row) => row.Subject ?? null },
       timeColumn("Since", "Since"),
       {
         title: "Cause and remedy",
@@ -74,21 +96,7 @@ export function problemsPage(_parameters, signal) {
     ];
   }
 
-  return h("div", { class: "page" }, pageHeader("Problems"), view.element);
-}
-
-/** @param {Row} problem */
-function subject({ Kind, Subject, ClusterId }) {
-  /** @type {Record<string, string>} */
-  const links = {
-    EDGE: href("fleet", { search: ClusterId ?? "" }),
-    PIPE: href("pipes", { pipe: Subject ?? "" }),
-    NODE: href("nodes"),
-  };
-  const link = links[Kind ?? ""];
-  return link
-    ? h("a", { class: "name", href: link }, Subject)
-    : h("span", { class: "name" }, Subject);
+  return view;
 }
 
 /**

@@ -60,6 +60,14 @@ public record Footprint(List<PathPattern> sources, List<PathPattern> targets) {
         .toList();
   }
 
+  /** Like {@link #quoted}, but keeps the wildcards that the statement has written. */
+  public static PathPattern quotedSource(PathPattern source) {
+    return PathPattern.of(
+        source.nodes().stream()
+            .map(node -> PathPattern.plain(node.replace('*', '_')) ? node : quoted(node))
+            .toList());
+  }
+
   /** Reverses {@link #unquoted}, with a wildcard for each node that cannot be restored. */
   private static PathPattern quoted(PathPattern path) {
     return PathPattern.of(path.nodes().stream().map(Footprint::quoted).toList());
