@@ -116,12 +116,13 @@ public final class Cadence {
       }
     }
     lastMs = nowMs;
-    if (!watched && !isEven(limitMsMin) && ageMs() >= Math.max(IRREGULAR_AGE_MS, generousMs())) {
+    boolean even = isEven(limitMsMin);
+    if (!watched && !even && ageMs() >= Math.max(IRREGULAR_AGE_MS, generousMs())) {
       // Its longest pause may have been the only weekend so far.
       inherit(generousMs(), MEMORY_MS_MAX, nowMs);
     }
-    watched |= isEven(limitMsMin);
-    if (nowMs - firstMs >= inheritedForMs && (pauses >= PAUSES_MIN || isEven(limitMsMin))) {
+    watched |= even;
+    if (nowMs - firstMs >= inheritedForMs && (pauses >= PAUSES_MIN || even)) {
       inheritedMs = 0;
     }
   }

@@ -1,6 +1,6 @@
 /**
  * Decides whether the devices of an edge still deliver readings (ADR 109). No class here performs
- * I/O or reads a clock.
+ * I/O, and only {@link io.sluice.common.device.NodeReadings} is given clocks.
  *
  * <p>A <em>reading</em> is a stored value that has a new timestamp and no bad quality. A series is
  * <em>held</em> if its source sends only changes and says when it is connected. A held series has a

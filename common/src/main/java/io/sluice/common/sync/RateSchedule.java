@@ -25,11 +25,10 @@ public record RateSchedule(List<Entry> entries) {
   public static final long BYTES_PER_SECOND_MIN = 1_024;
 
   private static final int ENTRIES_MAX = 32;
-  private static final int MINUTES_PER_DAY = 24 * 60;
   private static final long MS_PER_MINUTE = 60_000;
 
   /** Two weeks, because daylight saving time can skip a weekly entry once. */
-  private static final int SEARCHED_MINUTES = 15 * MINUTES_PER_DAY;
+  private static final int SEARCHED_MINUTES = 15 * WeeklyRange.MINUTES_PER_DAY;
 
   private static final Pattern ENTRY = Pattern.compile(WeeklyRange.SYNTAX + " +(\\S+)");
 

@@ -84,7 +84,7 @@ public final class WeeklyHours {
 
   /**
    * Returns the earliest time from {@code fromMs} on that contains {@code lengthMs} of these hours.
-   * The rest of a period that has already begun counts only if it is long enough by itself.
+   * The rest of a period that has already begun counts only if it has that length.
    */
   public TimeRange earliest(long fromMs, long lengthMs) {
     long startMs = fromMs;

@@ -21,7 +21,7 @@ public record WeeklyRange(Set<DayOfWeek> days, int startMinute, int endMinute) {
    */
   public static final String SYNTAX = "([a-z][a-z, -]*?) +([\\d:]+) *- *([\\d:]+)";
 
-  static final int MINUTES_PER_DAY = 24 * 60;
+  public static final int MINUTES_PER_DAY = 24 * 60;
 
   private static final List<String> DAYS = List.of("mon", "tue", "wed", "thu", "fri", "sat", "sun");
   private static final Pattern TIME = Pattern.compile("([01]?\\d|2[0-4])(?::([0-5]\\d))?");

@@ -200,7 +200,8 @@ final class SenderWatch {
       // A device that stops is reported with the next heartbeat, and explains the arrivals.
       arrivals.survey(survey, edge, latest, limitMs + (listsDevices() ? 2 * time.gapMsMax() : 0));
     }
-    addProblems(survey, edge, row, trend.isStalled(limitMs));
+    trend.judge(limitMs);
+    addProblems(survey, edge, row);
     if (current) {
       addFindings(survey, edge, row.activity(), latest);
     } else {
@@ -212,7 +213,7 @@ final class SenderWatch {
   /** Returns what the next leader needs. */
   List<ProblemMemo> memos(long limitMsMin) {
     List<ProblemMemo> memos =
-        new ArrayList<>(arrivals.memos(sender, trend.isStalled(Long.MAX_VALUE), limitMsMin));
+        new ArrayList<>(arrivals.memos(sender, trend.isStalled(), limitMsMin));
     if (!roster.memo().nodes().isEmpty() || roster.memo().devices() > 0) {
       memos.add(roster.memo());
     }
@@ -242,7 +243,7 @@ final class SenderWatch {
     }
   }
 
-  private void addProblems(Survey survey, Subject edge, Sender row, boolean stalled) {
+  private void addProblems(Survey survey, Subject edge, Sender row) {
     if (row.status() == Pipe.Status.STOP) {
       survey.add(
           edge,
@@ -257,7 +258,7 @@ final class SenderWatch {
     } else if (row.state() == Sender.State.REFUSED) {
       survey.add(edge, new Finding(ProblemCode.REFUSED, row.cause()));
     }
-    if (stalled) {
+    if (trend.isStalled()) {
       long lagMs = activity.backlog() == null ? 0 : activity.backlog().seconds() * 1_000;
       String cause =
           routine()

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Applies the rule for devices to what a receiver can see by itself: the arrival of a sender's
+ * Applies the rule for devices to what a receiver observes directly: the arrival of a sender's
  * points, and of those of each database. This covers senders that list no devices, and summaries
  * that end while their devices deliver. Not thread-safe.
  */
@@ -68,10 +68,12 @@ public final class Arrivals {
 
   /** Expects points only this often from now on. */
   public void expect(long pauseMs) {
-    var slower = new Flow();
-    slower.cadence.inherit(Cadence.STEADY_FACTOR * pauseMs, SUMMARIES_EXPECTED_MS, clockMs);
-    slower.lastDataMs = all.lastDataMs;
-    all = all.cadence.isWatched() ? slower : all;
+    if (all.cadence.isWatched()) {
+      var slower = new Flow();
+      slower.cadence.inherit(Cadence.STEADY_FACTOR * pauseMs, SUMMARIES_EXPECTED_MS, clockMs);
+      slower.lastDataMs = all.lastDataMs;
+      all = slower;
+    }
   }
 
   /** Forgets all databases, because the pipe may no longer select them. */

@@ -41,9 +41,12 @@ public final class BacklogTrend {
     lastBacklog = backlog;
   }
 
-  /** Returns whether the backlog has stagnated for this long, and is not gone since. */
-  public boolean isStalled(long limitMs) {
+  /** Counts the backlog as stalled, until it is gone, if it has stagnated for this long. */
+  public void judge(long limitMs) {
     stalled |= stagnantMs > limitMs;
+  }
+
+  public boolean isStalled() {
     return stalled;
   }
 }
