@@ -46,10 +46,15 @@ public final class SparkplugRows {
         rejected = null;
       } catch (MalformedPayloadException e) {
         rejected = point.name() + Quality.SUFFIX;
-        cause = e.getMessage();
+        cause = marksEnd(point) ? cause : e.getMessage();
       }
     }
     return new Payload(rows.rows, List.of(), cause);
+  }
+
+  /** A metric without a valid path has stored nothing, so the mark of its end is not needed. */
+  private static boolean marksEnd(Point point) {
+    return point.name().endsWith(Quality.SUFFIX) && point.value().equals(Quality.STALE);
   }
 
   private void add(String nodePath, Point point) throws MalformedPayloadException {

@@ -266,6 +266,14 @@ class SparkplugHostTest {
   }
 
   @Test
+  void aBirthThatOmitsARejectedMetricIsAccepted() throws Exception {
+    receive("NBIRTH", 0, metric("x".repeat(510) + "/y", null, MetricDataType.Int32, 1));
+    receive("NBIRTH", 0, metric("ok", null, MetricDataType.Int32, 1));
+
+    assertThat(problem).isNull();
+  }
+
+  @Test
   void damagedPayloadsAreRejectedWithoutAnException() throws Exception {
     queued = false;
     byte[] valid =
