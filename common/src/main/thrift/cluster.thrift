@@ -1587,6 +1587,17 @@ struct RegionUsageResp {
   4: optional i64 diskBytes
 }
 
+struct SchemaShareResp {
+  1: required Status status
+  2: optional i64 bytes
+}
+
+struct SeriesNamesResp {
+  1: required Status status
+  /** The measurements by device; empty after the last page. */
+  2: optional map<string, list<string>> devices
+}
+
 /** Rows of one source for a corrupt file, staged at the region's leader. */
 struct RegionMendReq {
   1: required string region      // UUID
@@ -1917,6 +1928,10 @@ service DataNodeService {
   RegionMendResp mendRegion(1: RegionMendReq req)
   /** Answered by the region's leader. Since 0.3.0. */
   RegionUsageResp regionUsage(1: string regionUuid)
+  /** The schema memory that a sending cluster may still take. Answered by the region's leader. Since 0.6.0. */
+  SchemaShareResp schemaShare(1: string regionUuid, 2: string senderUuid)
+  /** A page of the devices at or below a path. Answered by the region's leader. Since 0.6.0. */
+  SeriesNamesResp seriesNames(1: string regionUuid, 2: string path, 3: string afterDevice)
   ReceivedPipesResp receivedPipes()
   /** How much the schemas on this node may still grow; negative if they exceed its limit. Since 0.3.0. */
   i64 schemaBytesFree()

@@ -5,6 +5,7 @@ import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.sync.sender.port.Backlog;
 import io.sluice.sync.sender.port.ChangesetFile;
+import io.sluice.sync.sender.port.QuarantineSize;
 import io.sluice.sync.sender.port.ReadyRange;
 import io.sluice.sync.sender.port.SourceRegion;
 import io.sluice.sync.sender.port.Wanted;
@@ -110,8 +111,8 @@ class EdgeRegion implements SourceRegion {
   }
 
   @Override
-  public int quarantined(long pipeNumber) {
-    return 0;
+  public QuarantineSize quarantined(long pipeNumber) {
+    return QuarantineSize.NONE;
   }
 
   @Override

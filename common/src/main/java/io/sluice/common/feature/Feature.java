@@ -61,7 +61,8 @@ public enum Feature {
   COMPACT_FILES(6, "compact data files"),
   HELD_VALUES(6, "HOLD, and the windows and functions that came with it"),
   SAVED_VIEWS(6, "saved views"),
-  WATCHED_DEVICES(6, "watched devices, working hours and the history of problems");
+  WATCHED_DEVICES(6, "watched devices, working hours and the history of problems"),
+  WAITING_SERIES(6, "series that wait for room at the receiver");
 
   private final int level;
   private final String description;

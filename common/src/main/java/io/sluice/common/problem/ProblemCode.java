@@ -104,6 +104,12 @@ public enum ProblemCode {
       InCause.LABELLED,
       10,
       "Run SHOW PIPE ... QUARANTINE at the sender, widen the series or remove the alias at the receiver, and run RETRY PIPE ... QUARANTINE. Deleting the series loses the points that the sender no longer has."),
+  SERIES_WAITING(
+      Origin.PIPE,
+      Severity.CRITICAL,
+      InCause.PLAIN,
+      10,
+      "If the series are unwanted, correct their source and narrow the selection with ALTER SENDERS or ALTER PIPE. Otherwise raise the limit with SET SPACE QUOTA at the receiver, or delete series there, or give it a larger heap. The pipe then sends them automatically."),
   SOURCE(
       Origin.PIPE,
       Severity.CRITICAL,
@@ -523,6 +529,7 @@ public enum ProblemCode {
         REFUSED,
         PIPE_STOPPED,
         CONFLICT,
+        SERIES_WAITING,
         SOURCE,
         SELECTION,
         BUDGET_USED,

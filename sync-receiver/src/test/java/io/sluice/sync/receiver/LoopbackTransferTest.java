@@ -47,6 +47,27 @@ import org.junit.jupiter.api.Test;
 @Tag("essential")
 class LoopbackTransferTest extends LoopbackPair {
   @Test
+  void aSenderWithManyDatabasesLeavesConnectionsToAnother() throws Exception {
+    for (int i = 0; i < 40; i++) {
+      fill(regions.add("root.id" + i, folder), i, 1);
+    }
+    ReceiverServer server =
+        receiver(new SyncReceiverOptions(30, 1 << 20, 2, 30_000, 50, 30_000), "127.0.0.1/32");
+    sender().start(pipe(1, server.port()));
+    await().atMost(PATIENCE).until(() -> cluster.points().size() >= 20);
+
+    var others = new FakeSourceRegions();
+    FakeSourceRegion other = others.add("root.a", folder);
+    fill(other, 100, 1);
+    var second = new SyncSender(FAST, others, MonotonicClock.SYSTEM);
+    toClose.add(second);
+    second.start(pipe(1, server.port()));
+    await()
+        .atMost(Duration.ofSeconds(20))
+        .untilAsserted(() -> assertThat(cluster.points()).containsAllEntriesOf(expected(other)));
+  }
+
+  @Test
   void historyAndNewRowsArriveOnceAndTheCheckpointFollows() throws Exception {
     FakeSourceRegion region = regions.add("root.a", folder);
     fill(region, 0, 500);
@@ -196,7 +217,7 @@ class LoopbackTransferTest extends LoopbackPair {
     assertThat(sender.health(1).cause()).contains("1 series held back");
     assertThat(cluster.timesApplied().values()).containsOnly(1);
     region.rejoin(1);
-    await().atMost(PATIENCE).until(() -> region.quarantined(1) == 1);
+    await().atMost(PATIENCE).until(() -> region.quarantined(1).conflicts() == 1);
     cluster.conflictWith(null);
     region.rejoin(1);
     awaitEqual(region);

@@ -21,6 +21,7 @@ import io.sluice.sync.sender.net.HeartbeatLink;
 import io.sluice.sync.sender.net.KnownReceivers;
 import io.sluice.sync.sender.port.BackupListener;
 import io.sluice.sync.sender.port.PipeManagement;
+import io.sluice.sync.sender.port.QuarantineSize;
 import io.sluice.sync.sender.port.SenderRuntime;
 import io.sluice.sync.sender.port.SourceRegion;
 import io.sluice.sync.sender.port.SourceRegions;
@@ -287,7 +288,9 @@ final class PipeHeartbeats {
         return new Measurement(
             State.STOPPED, List.of(), complete ? conditions.backlog(feeds) : Optional.empty());
       }
-      boolean quarantined = shipped.stream().anyMatch(region -> region.quarantined(number) > 0);
+      boolean quarantined =
+          shipped.stream()
+              .anyMatch(region -> !region.quarantined(number).equals(QuarantineSize.NONE));
       Health paused = sender.resting() ? sender.health(number) : terms.restriction().health();
       Measurement condition =
           conditions.running(

@@ -11,12 +11,14 @@ import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.Coverage;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.HeartbeatInterval;
+import io.sluice.common.sync.KnownSeries;
 import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.sync.PipeCondition;
 import io.sluice.common.sync.PipeId;
 import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SeriesConflict;
+import io.sluice.common.sync.SeriesRoom;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.StoredSeries;
 import io.sluice.common.sync.digest.DigestPart;
@@ -596,4 +598,21 @@ public sealed interface Frame {
 
   /** Answers each {@link Repair}. A WAIT instead: send that part again. */
   record RepairAnswer(Repaired repaired) implements FromReceiver {}
+
+  /** The frames about series for which the receiver has no room. Since version 7. */
+  sealed interface OfRoom extends Frame {}
+
+  /**
+   * Ends a session, because the new series of a changeset do not fit.
+   *
+   * @param end the sender must omit them from the changesets that end here or later
+   * @param cause the limit that was reached, for the log
+   */
+  record SeriesLimit(long end, String cause, KnownSeries known) implements FromReceiver, OfRoom {}
+
+  /** Asks for a {@link Room}. */
+  record RoomWanted() implements FromSender, OfRoom {}
+
+  /** States how many new series the session may bring. */
+  record Room(SeriesRoom room) implements FromReceiver, OfRoom {}
 }

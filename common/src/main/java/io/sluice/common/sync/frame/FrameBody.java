@@ -128,6 +128,8 @@ final class FrameBody {
       return SHARED;
     } else if (frame instanceof Frame.Conflict) {
       return CONFLICT;
+    } else if (frame instanceof Frame.OfRoom room) {
+      return RoomBody.type(room);
     } else if (frame instanceof Frame.History history) {
       return HistoryBody.type(history);
     } else if (frame instanceof Frame.OfRows rows) {
@@ -146,6 +148,7 @@ final class FrameBody {
             || type == PreambleBody.LOG_HISTORY
             || type == WELCOME
             || type == CONFLICT
+            || type == RoomBody.SERIES_LIMIT
             || type == DigestBody.TTLS
             || type == DropsBody.DROPS
             || type == DropsBody.REPEAT_DROP
@@ -214,6 +217,8 @@ final class FrameBody {
       PropertyBody.write(properties, out);
     } else if (frame instanceof Frame.OfRows rows) {
       RowsBody.write(rows, out);
+    } else if (frame instanceof Frame.OfRoom room) {
+      RoomBody.write(room, out);
     } else if (frame instanceof Frame.OfDrops drops) {
       DropsBody.write(drops, out);
     } else if (frame instanceof Frame.History history) {
@@ -387,6 +392,7 @@ final class FrameBody {
         yield new Frame.Shared(device, SyncBytes.readUuid(in));
       }
       case CONFLICT -> ConflictBody.read(in);
+      case RoomBody.SERIES_LIMIT, RoomBody.ROOM_WANTED, RoomBody.ROOM -> RoomBody.read(type, in);
       case DropsBody.DROPS, DropsBody.DROPS_MISSING, DropsBody.REPEAT_DROP ->
           DropsBody.read(type, in);
       case PropertyBody.PROPERTIES_OFFERED,

@@ -20,6 +20,7 @@ import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.Coverage;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.HeartbeatInterval;
+import io.sluice.common.sync.KnownSeries;
 import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.sync.PipeCondition;
 import io.sluice.common.sync.PipeId;
@@ -27,6 +28,7 @@ import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SeriesConflict;
+import io.sluice.common.sync.SeriesRoom;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.StoredSeries;
 import io.sluice.common.sync.digest.DigestPart;
@@ -147,6 +149,10 @@ class FrameBytesTest {
     ByteBuffer entries = ByteBuffer.wrap(new byte[] {1, 2});
     frames.put("devices", new Frame.Devices(new DeviceReport(1, 5, entries)));
     frames.put("device_list", new Frame.DeviceList(new KnownDevices(5, 120_000, entries)));
+    KnownSeries known = KnownSeries.of(new long[] {KnownSeries.hash("root.a.d.s")}, 7);
+    frames.put("series_limit", new Frame.SeriesLimit(12, "full", known));
+    frames.put("room_wanted", new Frame.RoomWanted());
+    frames.put("room", new Frame.Room(new SeriesRoom(1, 2, 3)));
     frames.put("inspected", new Frame.Inspected(5, ByteBuffer.wrap(new byte[] {1, 2})));
     frames.put("directives", new Frame.Directives(List.of(setting, request)));
     var uploaded =

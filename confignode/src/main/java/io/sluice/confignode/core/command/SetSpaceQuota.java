@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Changes the limits of databases, which need not exist yet. A limit of 0 keeps the current one.
+ * Changes the limits of databases, which need not exist yet, or of paths above them. A limit of 0
+ * keeps the current one.
  */
 public record SetSpaceQuota(List<String> databases, long devices, long series, long diskBytes)
     implements Command {

@@ -17,7 +17,7 @@ import java.util.UUID;
  * @param continuousQueries by name
  * @param functions classes of users' functions by name in upper case
  * @param senders the pipes of other clusters that send to this one, by {@link Sender#key}
- * @param quotas by the name of a database, which need not exist
+ * @param quotas by the name of a database, which need not exist, or by a path above databases
  * @param receipts what IoTDB senders have brought, by stream
  * @param revocations by the cluster ID of the sender
  * @param featureLevel the cluster feature level, which never falls

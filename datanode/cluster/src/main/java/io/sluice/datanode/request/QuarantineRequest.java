@@ -9,13 +9,20 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.RegionView;
+import io.sluice.storage.region.image.OmittedSeries;
 import io.sluice.storage.region.replica.LocalRegion;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.thrift.TException;
 
 /** Asks for the series that a pipe has quarantined, in order, and for its recorded losses. */
 public record QuarantineRequest(long pipeNumber) implements RegionRequest<List<QuarantinedRange>> {
+  /** An answer has at most this many series that wait for room, and as many that have waited. */
+  public static final int WAITING_SERIES_MAX = 10_000;
+
   @Override
   public List<QuarantinedRange> answer(LedRegion leader) throws StatusException {
     LocalRegion region = leader.region();
@@ -23,7 +30,7 @@ public record QuarantineRequest(long pipeNumber) implements RegionRequest<List<Q
       List<QuarantinedRange> parts =
           new ArrayList<>(
               QuarantinedRange.of(
-                  region.image().quarantine().of(pipeNumber), view, leader.reader()));
+                  listed(region.image().quarantine().of(pipeNumber)), view, leader.reader()));
       region.image().unsentDrops().stream()
           .filter(drop -> drop.concerns(pipeNumber))
           .forEach(drop -> parts.add(QuarantinedRange.of(drop, region.database())));
@@ -32,6 +39,21 @@ public record QuarantineRequest(long pipeNumber) implements RegionRequest<List<Q
           .forEach(loss -> parts.add(QuarantinedRange.of(loss, region.database())));
       return parts;
     }
+  }
+
+  private static List<QuarantinedSeries> listed(OmittedSeries omitted) {
+    Predicate<QuarantinedSeries> conflict = one -> !one.reason().equals(QuarantinedSeries.NO_ROOM);
+    long lastRelease = omitted.releases().isEmpty() ? -1 : omitted.releases().lastKey();
+    return Stream.of(
+            omitted.all().filter(conflict),
+            omitted.held().filter(conflict.negate()).limit(WAITING_SERIES_MAX),
+            omitted
+                .all()
+                .filter(conflict.negate().and(one -> one.rejoinIndex() == lastRelease))
+                .limit(WAITING_SERIES_MAX))
+        .flatMap(part -> part)
+        .sorted(Comparator.comparing(QuarantinedSeries::key))
+        .toList();
   }
 
   @Override

@@ -21,7 +21,8 @@ import org.apache.tsfile.read.common.block.TsBlock;
 /**
  * A series that a pipe has quarantined, with the times of its unsent points.
  *
- * @param times first and last time stamp of what is quarantined; null when no point of it is left
+ * @param times first and last time stamp of what is quarantined; null when no point of it is left,
+ *     and for a series without a conflict
  */
 public record QuarantinedRange(QuarantinedSeries series, TimeRange times) {
   /** Replaces the index of the release for files that were removed. */
@@ -55,13 +56,19 @@ public record QuarantinedRange(QuarantinedSeries series, TimeRange times) {
     return series.rejoinIndex() == DROPPED;
   }
 
-  /** The entries of quarantined series; reads the first and the last row of each. */
+  /**
+   * The entries of quarantined series; reads the first and the last row of each that has a
+   * conflict. The others can be too many for that.
+   */
   static List<QuarantinedRange> of(
       Collection<QuarantinedSeries> held, RegionView view, RegionReader reader)
       throws StatusException {
     List<QuarantinedRange> parts = new ArrayList<>(held.size());
     for (QuarantinedSeries one : held) {
-      Optional<SeriesInfo> info = view.series(one.key());
+      Optional<SeriesInfo> info =
+          one.reason().equals(QuarantinedSeries.NO_ROOM)
+              ? Optional.empty()
+              : view.series(one.key());
       parts.add(
           new QuarantinedRange(one, info.isEmpty() ? null : times(one, info.get(), view, reader)));
     }

@@ -5,16 +5,21 @@ import static io.sluice.storage.region.Writes.series;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.rpc.CreateDatabaseReq;
 import io.sluice.common.rpc.SpaceQuotaInfo;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.AppliedPosition;
+import io.sluice.common.sync.SeriesRoom;
 import io.sluice.common.sync.Source;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.loopback.InProcessCluster;
 import io.sluice.datanode.loopback.RegionNode;
 import io.sluice.datanode.replication.hosts.HostNode;
+import io.sluice.datanode.request.SchemaShareRequest;
+import io.sluice.datanode.request.SeriesNamesRequest;
 import io.sluice.datanode.request.SpaceUsage;
+import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.entry.LogEntry;
@@ -62,6 +67,14 @@ class SpaceQuotasTest {
     assertThat(SpaceQuotas.measure(cluster.node(2).clusterRegions, "root.absent"))
         .isEqualTo(SpaceUsage.NONE);
 
+    List<String> listed = new ArrayList<>();
+    for (RegionAccess region : cluster.node(2).clusterRegions.regions("root.a")) {
+      listed.addAll(region.ask(new SeriesNamesRequest("root.a", "root.a.d3")).keySet());
+      assertThat(region.ask(new SchemaShareRequest(new UUID(3, 3)))).isPositive();
+    }
+    assertThat(listed)
+        .containsExactlyInAnyOrder("root.a.d4", "root.a.d5", "root.a.d6", "root.a.d7");
+
     limit(DEVICES, NONE, NONE);
     assertRejected(write("root.a.more", "s"), "number of devices");
     assertApplied(write("root.a.d0", "second"));
@@ -88,6 +101,35 @@ class SpaceQuotasTest {
 
     limit(NONE, NONE, 1 << 30);
     assertApplied(write("root.a.d1", "s"));
+  }
+
+  @Test
+  void aQuotaAboveDatabasesLimitsThemTogether(@TempDir Path directory) throws Exception {
+    cluster = InProcessCluster.start(directory, 2, RegionNode.factory(HostNode.small(1 << 20)));
+    for (RegionNode node : cluster.nodes) {
+      SpaceQuotas own = new SpaceQuotas(node.clusterRegions);
+      quotas.add(own);
+      node.host.limitSpaceTo(own);
+    }
+    for (String database : List.of("root.a.plant", "root.a.summary", "root.ab.plant")) {
+      cluster.configNode.createDatabase(new CreateDatabaseReq(database, true));
+      cluster.refresh();
+      assertApplied(write(database + ".d", "s"));
+    }
+    ClusterRegions regions = cluster.node(2).clusterRegions;
+    regions.regionOf("root.a.plant.d").flush().join();
+
+    limit(NONE, 3, NONE);
+    assertThat(SpaceQuotas.room(regions, "root.a.plant").series()).isEqualTo(1);
+    assertThat(SpaceQuotas.room(regions, "root.ab.plant")).isEqualTo(SeriesRoom.UNLIMITED);
+    assertApplied(write("root.a.summary.d", "t"));
+    quotas.forEach(SpaceQuotas::measureAll);
+    assertRejected(write("root.a.plant.d", "t"), "upper limit of 3 for root.a.");
+    assertApplied(write("root.ab.plant.d", "t"));
+
+    limit(NONE, NONE, 1);
+    assertWaits(write("root.a.summary.d", "s"), StatusCode.READ_ONLY);
+    assertApplied(write("root.ab.plant.d", "s"));
   }
 
   private void limit(long devices, long series, long diskBytes) throws StatusException {

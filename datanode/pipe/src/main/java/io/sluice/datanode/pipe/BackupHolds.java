@@ -1,10 +1,10 @@
 package io.sluice.datanode.pipe;
 
 import io.sluice.common.rpc.Catalog;
-import io.sluice.common.rpc.SpaceQuotaInfo;
 import io.sluice.common.sync.BackupRounds;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.common.time.WallClock;
+import io.sluice.datanode.quota.SpaceQuotas;
 import io.sluice.storage.region.Loss;
 import io.sluice.storage.region.Removals;
 import io.sluice.storage.region.SealedFile;
@@ -282,16 +282,16 @@ public final class BackupHolds implements BackupListener {
 
   private boolean isNearQuota(LocalRegion region) {
     Catalog current = catalog.get();
-    SpaceQuotaInfo quota =
-        current.isSetQuotas() ? current.getQuotas().get(region.database()) : null;
-    if (quota == null) {
-      return false;
-    }
-    long siblings =
-        current.getRegions().stream()
-            .filter(other -> other.getDatabase().equals(region.database()))
-            .count();
     double bytes = region.image().files().stream().mapToDouble(SealedFile::lengthBytes).sum();
-    return bytes * siblings > QUOTA_SHARE_MAX * quota.getDiskBytes();
+    for (var quota : SpaceQuotas.over(current, region.database()).entrySet()) {
+      long siblings =
+          current.getRegions().stream()
+              .filter(other -> SpaceQuotas.covers(quota.getKey(), other.getDatabase()))
+              .count();
+      if (bytes * siblings > QUOTA_SHARE_MAX * quota.getValue().getDiskBytes()) {
+        return true;
+      }
+    }
+    return false;
   }
 }

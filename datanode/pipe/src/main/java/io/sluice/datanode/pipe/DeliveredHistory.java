@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -155,10 +156,17 @@ public final class DeliveredHistory implements AutoCloseable {
   }
 
   private Optional<FreeingPlan> plan(LocalRegion region, TimeRange past) {
+    return plan(region, past, Optional::of);
+  }
+
+  /** Both the plan and its orders read files. */
+  private <T> Optional<T> plan(
+      LocalRegion region, TimeRange past, Function<FreeingPlan, Optional<T>> use) {
     try {
       return surveys
           .computeIfAbsent(region.id(), id -> new FileSurveys(indexes))
-          .plan(region, deliveries.of(region), past);
+          .plan(region, deliveries.of(region), past)
+          .flatMap(use);
     } catch (UncheckedIOException e) {
       if (e.getCause() instanceof CorruptFileException corrupt) {
         region.suspect(corrupt.path());
@@ -183,12 +191,11 @@ public final class DeliveredHistory implements AutoCloseable {
     }
     long freeBytes = region.stagingFolder().toFile().getUsableSpace();
     Optional<LogEntry.ExpiryOfPoints> order =
-        plan(region, latest.past)
-            .flatMap(
-                plan ->
-                    offers.stream()
-                        .flatMap(offer -> plan.next(offer, freeBytes).stream())
-                        .findFirst());
+        plan(
+            region,
+            latest.past,
+            plan ->
+                offers.stream().flatMap(offer -> plan.next(offer, freeBytes).stream()).findFirst());
     order.ifPresent(
         next -> {
           holds.giveUp(region.id(), next.last());

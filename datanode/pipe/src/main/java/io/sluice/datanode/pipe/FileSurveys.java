@@ -1,7 +1,10 @@
 package io.sluice.datanode.pipe;
 
+import io.sluice.common.sync.KnownSeries;
+import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.pipe.plan.DeliveredPoints;
+import io.sluice.datanode.pipe.plan.KeptSeries;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.FreeablePoints;
@@ -26,10 +29,15 @@ import java.util.Set;
  * Thread-safe.
  */
 public final class FileSurveys {
+  /** If more kept series have changed, all files are surveyed again. */
+  private static final int CHANGED_MAX = 10_000;
+
   private final TsFileCutter indexes;
   private final Map<SealedFile, PointSurvey.Result> surveys = new HashMap<>();
   private final Map<SealedFile, List<SeriesKey>> series = new HashMap<>();
-  private FreeablePoints surveyedFor;
+  private final Map<SealedFile, KnownSeries> filters = new HashMap<>();
+  private PipeSelection surveyedSelection;
+  private KeptSeries surveyedKept;
 
   public FileSurveys(TsFileCutter indexes) {
     this.indexes = indexes;
@@ -46,22 +54,50 @@ public final class FileSurveys {
     Set<SealedFile> files = Set.copyOf(image.files());
     surveys.keySet().retainAll(files);
     series.keySet().retainAll(files);
+    filters.keySet().retainAll(files);
     return DeliveredPoints.of(image, region.database(), pipes, this::seriesOf)
         .map(
             delivered -> {
               FreeablePoints points = delivered.sparing(region.corrupt(), past);
-              if (!points.equals(surveyedFor)) {
-                surveys.clear();
-                surveyedFor = points;
-              }
+              forgetOutdatedSurveys(points.selection(), delivered.kept());
               FreeablePoints due = points.within(past);
               return new FreeingPlan(
                   image.files(),
                   new FileLayout(image, image).planned().files(),
                   delivered.upTo(),
                   due,
-                  file -> shareOf(file, due));
+                  file -> shareOf(file, due),
+                  this::read);
             });
+  }
+
+  /** During a flood, the kept series change all the time, but few files have the new ones. */
+  private void forgetOutdatedSurveys(PipeSelection selection, KeptSeries kept) {
+    if (selection.equals(surveyedSelection)) {
+      List<String> changed =
+          kept.changedSince(surveyedKept).limit(CHANGED_MAX).map(SeriesKey::path).toList();
+      surveys
+          .keySet()
+          .removeIf(
+              file ->
+                  changed.size() == CHANGED_MAX
+                      || changed.stream().anyMatch(path -> mayHave(file, path)));
+    } else {
+      surveys.clear();
+    }
+    surveyedSelection = selection;
+    surveyedKept = kept;
+  }
+
+  private boolean mayHave(SealedFile file, String path) {
+    return filters
+        .computeIfAbsent(
+            file,
+            absent ->
+                KnownSeries.of(
+                    read(file).stream().map(SeriesKey::path).mapToLong(KnownSeries::hash).toArray(),
+                    file.end()))
+        .mayInclude(path);
   }
 
   private FreeableShare shareOf(SealedFile file, FreeablePoints due) {
@@ -85,14 +121,14 @@ public final class FileSurveys {
   }
 
   private List<SeriesKey> seriesOf(SealedFile file) {
-    return series.computeIfAbsent(
-        file,
-        absent -> {
-          try {
-            return indexes.series(file.path()).stream().map(SeriesInfo::key).toList();
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-        });
+    return series.computeIfAbsent(file, this::read);
+  }
+
+  private List<SeriesKey> read(SealedFile file) {
+    try {
+      return indexes.series(file.path()).stream().map(SeriesInfo::key).toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

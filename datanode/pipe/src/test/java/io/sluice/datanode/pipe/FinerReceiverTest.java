@@ -114,7 +114,7 @@ class FinerReceiverTest extends SelectingClusters {
       edge.flush();
     }
     assertValuesAtCloud("at 1000000=7");
-    assertThat(line(edge).image().quarantine().of(1)).hasSize(1);
+    assertThat(line(edge).image().quarantine().of(1).all()).hasSize(1);
 
     deleteSeries(cloud, "at");
     edge.write(new LogEntry.Rejoin(1), DEVICE);

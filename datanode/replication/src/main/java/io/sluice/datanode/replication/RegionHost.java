@@ -29,6 +29,7 @@ import io.sluice.storage.region.ReplicaState;
 import io.sluice.storage.region.SharedLogPlace;
 import io.sluice.storage.region.compact.FileExpiry;
 import io.sluice.storage.region.compact.PipeFloors;
+import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.replica.FirstEntries;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.region.replica.LocalRegions;
@@ -53,6 +54,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -110,7 +112,11 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
             ticks,
             limits,
             new SchemaAdmission(
-                limits.memtables().schema(), peers, runtime.copies(), runtime.clock()),
+                limits.memtables().schema(),
+                this::images,
+                peers,
+                runtime.copies(),
+                runtime.clock()),
             new SealPace(),
             () -> quotas,
             peers,
@@ -188,6 +194,10 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
   /** Returns the free disk space that is spoken for: by rows in memory, and by the reserve. */
   public long promisedDiskBytes() {
     return limits.memtables().usedBytes() + disks.releasedBytes();
+  }
+
+  private Stream<RegionImage> images() {
+    return replicas.regions().stream().map(RegionReplica::image);
   }
 
   /** Returns the account of the schemas of all replicas on this node. */

@@ -7,7 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.sync.AppliedPosition;
+import io.sluice.common.sync.Route;
 import io.sluice.common.sync.Source;
+import io.sluice.common.sync.StoredSeries;
+import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.replication.hosts.DirectPeers;
 import io.sluice.datanode.replication.hosts.HostCluster;
@@ -18,13 +21,17 @@ import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.entry.PropertyChange;
+import io.sluice.storage.region.image.SchemaGrowth;
 import io.sluice.storage.region.store.SchemaMemory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.apache.tsfile.enums.TSDataType;
+import org.apache.tsfile.file.metadata.enums.CompressionType;
+import org.apache.tsfile.file.metadata.enums.TSEncoding;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -85,6 +92,68 @@ class SeriesLimitTest {
       assertThat(schema.freeBytes())
           .as("no reservation is left")
           .isEqualTo(schema.limitBytes() - schema.usedBytes());
+    }
+  }
+
+  @Test
+  void aSenderAtItsShareLeavesRoomForAnotherInTheSameRegion() throws Exception {
+    try (var cluster =
+        new HostCluster(directory, new HostNode.Setup(HostNode.small(1 << 20), peers))) {
+      RegionGroups groups = new RegionGroups(cluster);
+      SchemaMemory schema = cluster.startNode(1).host.schemaMemory();
+      schema.setLimit(50_000);
+      groups.create(REGION, 1);
+      groups.apply(REGION, region -> region.propose(row("root.x.d", "s", 1, 1)));
+
+      int first = fill(groups, new UUID(5, 5));
+      assertThat(schema.usedBytes()).isBetween(39_000L, 40_500L);
+      int second = fill(groups, new UUID(6, 6));
+      assertThat(second).isBetween(first / 6, first / 4);
+      assertThat(propose(groups, row("root.x.d", "own", 1, 1)))
+          .isInstanceOf(ApplyResult.Applied.class);
+
+      // A full node may exceed its limit by half to omit what its own receiver rejects.
+      schema.setLimit(schema.usedBytes());
+      List<SeriesKey> keys =
+          IntStream.range(0, 4_000).mapToObj(i -> new SeriesKey("root.x.d", "w" + i)).toList();
+      assertThat(propose(groups, new LogEntry.AwaitRoom(1, 1, 0, keys)))
+          .isInstanceOf(ApplyResult.Refused.class);
+      assertThat(propose(groups, new LogEntry.AwaitRoom(1, 1, 0, keys.subList(0, 100))))
+          .isInstanceOf(ApplyResult.Applied.class);
+    }
+  }
+
+  /** Returns how many devices a sender can create. */
+  private static int fill(RegionGroups groups, UUID sender) {
+    AppliedPosition position = null;
+    for (int devices = 0; ; devices++) {
+      var series =
+          new StoredSeries(
+              "root.x.s%d_%d".formatted(sender.getLeastSignificantBits(), devices),
+              "s",
+              false,
+              TSDataType.INT64,
+              TSEncoding.PLAIN,
+              CompressionType.LZ4);
+      var next = new AppliedPosition(1, 1, devices + 1L);
+      long reported = groups.leading(REGION).schemaBytesFreeFor(sender);
+      ApplyResult result =
+          propose(
+              groups,
+              new LogEntry.LoadRows(
+                  new Source(sender, sender),
+                  Route.HERE,
+                  position,
+                  next,
+                  List.of(new SeriesPoints(series, new long[] {1}, new long[] {1}, 1))));
+      assertThat(result instanceof ApplyResult.Applied)
+          .as("%s with %d bytes of room", result, reported)
+          .isEqualTo(
+              SchemaGrowth.ofSeries(new SeriesKey(series.device(), "s"), true).bytes() <= reported);
+      if (!(result instanceof ApplyResult.Applied)) {
+        return devices;
+      }
+      position = next;
     }
   }
 

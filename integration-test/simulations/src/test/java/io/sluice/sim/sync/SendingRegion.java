@@ -225,7 +225,7 @@ final class SendingRegion {
   }
 
   Collection<QuarantinedSeries> held(long pipe) {
-    return image.quarantine().of(pipe);
+    return image.quarantine().of(pipe).all().toList();
   }
 
   private List<Point> unsealed() {

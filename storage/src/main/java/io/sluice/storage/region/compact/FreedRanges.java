@@ -124,9 +124,9 @@ public final class FreedRanges {
     image.quarantine().selectionSteps(pipe).stream()
         .filter(step -> !step.isDeletion())
         .forEach(step -> steps.put(step.index(), step.times()));
-    image.quarantine().of(pipe).stream()
-        .filter(series -> !series.held() && series.sinceIndex() <= range.last())
-        .forEach(series -> steps.put(series.rejoinIndex(), TimeRange.ALL));
+    image.quarantine().of(pipe).releases().entrySet().stream()
+        .filter(release -> release.getValue() <= range.last())
+        .forEach(release -> steps.put(release.getKey(), TimeRange.ALL));
     image
         .quarantine()
         .resends(pipe)

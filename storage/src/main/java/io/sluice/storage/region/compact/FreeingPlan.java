@@ -1,6 +1,7 @@
 package io.sluice.storage.region.compact;
 
 import io.sluice.common.time.TimeRange;
+import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.FreeablePoints;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.entry.LogEntry;
@@ -30,6 +31,7 @@ public final class FreeingPlan {
   private static final double GAIN_MIN = 0.125;
 
   private final FreeablePoints points;
+  private final Function<SealedFile, List<SeriesKey>> seriesOf;
   private final List<Part> parts = new ArrayList<>();
 
   /**
@@ -54,7 +56,9 @@ public final class FreeingPlan {
       List<SealedFile> planned,
       long deliveredTo,
       FreeablePoints points,
-      Function<SealedFile, FreeableShare> shares) {
+      Function<SealedFile, FreeableShare> shares,
+      Function<SealedFile, List<SeriesKey>> seriesOf) {
+    this.seriesOf = seriesOf;
     this.points = points;
     NavigableMap<Long, SealedFile> byEnd = new TreeMap<>();
     files.forEach(file -> byEnd.put(file.end(), file));
@@ -109,10 +113,14 @@ public final class FreeingPlan {
       return Optional.of(new LogEntry.ExpirePoints(part.after, part.file.end(), cutoff));
     }
     long keptBytes = part.file.lengthBytes() - (allDue ? part.share.bytes() : 0);
-    return part.file.path() == null || FileMerge.neededFor(keptBytes) > freeBytes
-        ? Optional.empty()
-        : Optional.of(
-            new LogEntry.FreePoints(
-                part.file.end(), keptBytes, points.within(TimeRange.before(cutoff))));
+    if (part.file.path() == null || FileMerge.neededFor(keptBytes) > freeBytes) {
+      return Optional.empty();
+    }
+    FreeablePoints due = points.within(TimeRange.before(cutoff));
+    return Optional.of(
+        new LogEntry.FreePoints(
+            part.file.end(),
+            keptBytes,
+            due.kept().isEmpty() ? due : due.in(seriesOf.apply(part.file))));
   }
 }

@@ -65,6 +65,8 @@ final class EntryBodyReader {
   static final int DELETION_WITH_EFFECT = 93;
   static final int RECORD_REMOVALS = 94;
   static final int FREE_POINTS = 95;
+  static final int AWAIT_ROOM = 96;
+  static final int ADMIT_SERIES = 97;
 
   private EntryBodyReader() {}
 
@@ -141,6 +143,11 @@ final class EntryBodyReader {
             pipeNumber, sinceIndex, atMs, EntryFields.readConflicts(in));
       case REJOIN:
         return new LogEntry.Rejoin(in.getLong());
+      case AWAIT_ROOM:
+        return new LogEntry.AwaitRoom(
+            in.getLong(), in.getLong(), in.getLong(), EntryFields.readKeys(in));
+      case ADMIT_SERIES:
+        return new LogEntry.AdmitSeries(in.getLong(), EntryFields.readKeys(in));
       case FORGET_PIPE:
         return new LogEntry.ForgetPipe(in.getLong());
       case ADD_SELECTION_STEP:

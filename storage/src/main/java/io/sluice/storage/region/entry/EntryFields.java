@@ -4,6 +4,7 @@ import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesInfo;
+import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import org.apache.tsfile.enums.TSDataType;
@@ -164,6 +166,22 @@ public final class EntryFields {
       writeText(out, conflict.measurement());
       writeText(out, conflict.reason());
     }
+  }
+
+  static void writeKeys(DataOutputStream out, Collection<SeriesKey> keys) throws IOException {
+    out.writeInt(keys.size());
+    for (SeriesKey key : keys) {
+      writeText(out, key.device());
+      writeText(out, key.measurement());
+    }
+  }
+
+  static List<SeriesKey> readKeys(ByteBuffer in) {
+    List<SeriesKey> keys = new ArrayList<>();
+    for (int left = readCount(in, 2 * Integer.BYTES); left > 0; left--) {
+      keys.add(new SeriesKey(readText(in), readText(in)));
+    }
+    return keys;
   }
 
   static List<SeriesConflict> readConflicts(ByteBuffer in) {

@@ -403,6 +403,16 @@ public sealed interface LogEntry {
    */
   record Rejoin(long pipeNumber) implements LogEntry {}
 
+  /**
+   * Omits series for which the pipe's receiver has no room, as {@link QuarantineSeries} does, but
+   * without a limit on their number.
+   */
+  record AwaitRoom(long pipeNumber, long sinceIndex, long atMs, List<SeriesKey> series)
+      implements LogEntry {}
+
+  /** Releases those of the series that wait for room, as {@link Rejoin} does. */
+  record AdmitSeries(long pipeNumber, List<SeriesKey> series) implements LogEntry {}
+
   /** Records a pipe's baseline, so that all present and future replicas use the same one. */
   record SetBaseline(long pipeNumber, Baseline baseline) implements LogEntry {}
 

@@ -222,6 +222,10 @@ public final class LogEntryBytes {
       return EntryBodyReader.HOLD_BACK;
     } else if (entry instanceof Rejoin) {
       return EntryBodyReader.REJOIN;
+    } else if (entry instanceof LogEntry.AwaitRoom) {
+      return EntryBodyReader.AWAIT_ROOM;
+    } else if (entry instanceof LogEntry.AdmitSeries) {
+      return EntryBodyReader.ADMIT_SERIES;
     } else if (entry instanceof ForgetPipe) {
       return EntryBodyReader.FORGET_PIPE;
     } else if (entry instanceof LogEntry.WriteSourceHistory) {
@@ -341,6 +345,14 @@ public final class LogEntryBytes {
       EntryFields.writeConflicts(out, hold.series());
     } else if (entry instanceof Rejoin rejoin) {
       out.writeLong(rejoin.pipeNumber());
+    } else if (entry instanceof LogEntry.AwaitRoom wait) {
+      out.writeLong(wait.pipeNumber());
+      out.writeLong(wait.sinceIndex());
+      out.writeLong(wait.atMs());
+      EntryFields.writeKeys(out, wait.series());
+    } else if (entry instanceof LogEntry.AdmitSeries admit) {
+      out.writeLong(admit.pipeNumber());
+      EntryFields.writeKeys(out, admit.series());
     } else if (entry instanceof ForgetPipe forget) {
       out.writeLong(forget.pipeNumber());
     } else if (entry instanceof LogEntry.Restricted restricted) {

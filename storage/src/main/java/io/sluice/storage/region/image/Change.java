@@ -20,8 +20,11 @@ import io.sluice.storage.region.SourceProgress;
 import io.sluice.storage.region.TypeChange;
 import io.sluice.storage.region.UnsentDrop;
 import io.sluice.storage.region.defer.Deferrals;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * One change of a region's image. Applying an entry yields changes, which the manifest records;
@@ -76,7 +79,30 @@ public sealed interface Change {
   record LeaderBegan(long firstIndex, long number) implements Change {}
 
   /** Sets series that a pipe has quarantined or released. */
-  record SeriesQuarantined(long pipeNumber, List<QuarantinedSeries> series) implements Change {}
+  record SeriesQuarantined(long pipeNumber, List<QuarantinedSeries> series) implements Change {
+    private static final int PART_SERIES = 1_000;
+
+    public SeriesQuarantined {
+      series = new PackedSeriesList(series);
+    }
+
+    /** Divides the series among several changes, so that no record of the manifest is large. */
+    public static List<Change> inParts(long pipeNumber, Stream<QuarantinedSeries> series) {
+      List<Change> parts = new ArrayList<>();
+      List<QuarantinedSeries> part = new ArrayList<>();
+      for (Iterator<QuarantinedSeries> rest = series.iterator(); rest.hasNext(); ) {
+        if (part.size() == PART_SERIES) {
+          parts.add(new SeriesQuarantined(pipeNumber, part));
+          part = new ArrayList<>();
+        }
+        part.add(rest.next());
+      }
+      if (!part.isEmpty()) {
+        parts.add(new SeriesQuarantined(pipeNumber, part));
+      }
+      return parts;
+    }
+  }
 
   /** A pipe is to send rows again. */
   record ResendAsked(long pipeNumber, Resend resend) implements Change {}

@@ -16,7 +16,6 @@ import io.sluice.storage.region.ApplyResult.AppliedPositionMismatch;
 import io.sluice.storage.region.ApplyResult.Conflicts;
 import io.sluice.storage.region.ApplyResult.Refused;
 import io.sluice.storage.region.Deletion;
-import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.RegionView.Hidden;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SourceProgress;
@@ -103,9 +102,13 @@ public final class EntryRules {
     } else if (entry instanceof ForgetSource forget) {
       return forget(image, index, forget);
     } else if (entry instanceof QuarantineSeries hold) {
-      return quarantine(image, index, hold);
+      return QuarantineRules.quarantine(image, index, hold);
     } else if (entry instanceof Rejoin rejoin) {
-      return rejoin(image, index, rejoin.pipeNumber());
+      return QuarantineRules.rejoin(image, index, rejoin.pipeNumber());
+    } else if (entry instanceof LogEntry.AwaitRoom wait) {
+      return QuarantineRules.awaitRoom(image, index, wait);
+    } else if (entry instanceof LogEntry.AdmitSeries admit) {
+      return QuarantineRules.admit(image, index, admit);
     } else if (entry instanceof LogEntry.AddSelectionStep add) {
       return addSelectionStep(image, index, add);
     } else if (entry instanceof LogEntry.SetBaseline set) {
@@ -400,21 +403,7 @@ public final class EntryRules {
     return Decision.bookkeeping(index, changes);
   }
 
-  private static Decision quarantine(RegionImage image, long index, QuarantineSeries hold) {
-    Quarantine now = image.quarantine();
-    List<QuarantinedSeries> held =
-        now.refused(hold.pipeNumber(), hold.sinceIndex(), hold.atMs(), hold.series());
-    if (now.sizeWith(hold.pipeNumber(), held) > Quarantine.SERIES_MAX) {
-      return Decision.answer(
-          new Refused(
-              StatusCode.PIPE_ERROR,
-              "a pipe holds back at most " + Quarantine.SERIES_MAX + " series of a region"));
-    }
-    return Decision.bookkeeping(
-        index, List.of(new Change.SeriesQuarantined(hold.pipeNumber(), held)));
-  }
-
-  /** Seals all rows first, as {@link #rejoin} does, so that no range lies across the index. */
+  /** Seals all rows first, so that no range lies across the index. */
   private static Decision sendAgain(long index, SendAgain again) {
     if (again.parts().size() > Quarantine.RESEND_PARTS_MAX) {
       return Decision.answer(
@@ -424,16 +413,6 @@ public final class EntryRules {
     }
     Resend resend = new Resend(index, again.parts());
     List<Change> changes = List.of(new Change.ResendAsked(again.pipeNumber(), resend));
-    return new Decision(new Applied(index), changes, Set.of(), true, true);
-  }
-
-  /** Seals all rows first, so that no range lies across the index. */
-  private static Decision rejoin(RegionImage image, long index, long pipeNumber) {
-    List<QuarantinedSeries> held = image.quarantine().rejoining(pipeNumber, index);
-    if (held.isEmpty()) {
-      return Decision.answer(new Applied(index));
-    }
-    List<Change> changes = List.of(new Change.SeriesQuarantined(pipeNumber, held));
     return new Decision(new Applied(index), changes, Set.of(), true, true);
   }
 

@@ -1,7 +1,5 @@
 package io.sluice.storage.region.image;
 
-import io.sluice.common.sync.SeriesConflict;
-import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SelectionStep;
@@ -14,10 +12,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * The series of one region that pipes have quarantined, and the rows that they send again, by pipe
@@ -25,7 +20,7 @@ import java.util.stream.Collectors;
  * without a series, the series would never be sent.
  */
 public final class Quarantine {
-  /** Limit for one pipe; with more, the receiver has to be repaired instead. */
+  /** Limit of conflicts for one pipe; with more, the receiver has to be repaired instead. */
   public static final int SERIES_MAX = 10_000;
 
   /** The latest resends are kept for each pipe; older ones were sent long ago. */
@@ -36,7 +31,7 @@ public final class Quarantine {
 
   public static final Quarantine EMPTY = new Quarantine(Map.of(), Map.of(), Map.of());
 
-  private final Map<Long, SortedMap<SeriesKey, QuarantinedSeries>> byPipe;
+  private final Map<Long, OmittedSeries> byPipe;
 
   /** By ascending index. */
   private final Map<Long, List<Resend>> resends;
@@ -45,7 +40,7 @@ public final class Quarantine {
   private final Map<Long, List<SelectionStep>> selectionSteps;
 
   private Quarantine(
-      Map<Long, SortedMap<SeriesKey, QuarantinedSeries>> byPipe,
+      Map<Long, OmittedSeries> byPipe,
       Map<Long, List<Resend>> resends,
       Map<Long, List<SelectionStep>> selectionSteps) {
     this.byPipe = byPipe;
@@ -53,18 +48,14 @@ public final class Quarantine {
     this.selectionSteps = selectionSteps;
   }
 
-  /** What a pipe has quarantined, ordered by series, including released series. */
-  public Collection<QuarantinedSeries> of(long pipeNumber) {
-    SortedMap<SeriesKey, QuarantinedSeries> held = byPipe.get(pipeNumber);
-    return held == null ? List.of() : held.values();
+  /** Returns what a pipe has quarantined, including released series. */
+  public OmittedSeries of(long pipeNumber) {
+    return byPipe.getOrDefault(pipeNumber, OmittedSeries.NONE);
   }
 
-  /** Returns the series that a pipe has quarantined and not released. */
-  public Set<SeriesKey> held(long pipeNumber) {
-    return of(pipeNumber).stream()
-        .filter(QuarantinedSeries::held)
-        .map(QuarantinedSeries::key)
-        .collect(Collectors.toSet());
+  /** Returns the estimated heap of the series of all pipes. */
+  long heapBytes() {
+    return byPipe.values().stream().mapToLong(OmittedSeries::heapBytes).sum();
   }
 
   /** The rows that a pipe sends, or has sent, again, by ascending index. */
@@ -83,9 +74,7 @@ public final class Quarantine {
     selectionSteps(pipeNumber).stream()
         .filter(step -> !step.isSwitch())
         .forEach(step -> indexes.add(step.index()));
-    of(pipeNumber).stream()
-        .filter(series -> !series.held())
-        .forEach(series -> indexes.add(series.rejoinIndex()));
+    indexes.addAll(of(pipeNumber).releases().keySet());
     resends(pipeNumber).forEach(resend -> indexes.add(resend.index()));
     return indexes;
   }
@@ -100,11 +89,7 @@ public final class Quarantine {
    * position while the pipe has yet to send quarantined series, a resend or added history.
    */
   public long deliveredTo(long pipeNumber, long position) {
-    long completeTo =
-        of(pipeNumber).stream()
-            .filter(series -> series.held() || series.rejoinIndex() > position)
-            .mapToLong(series -> series.sinceIndex() - 1)
-            .reduce(position, Math::min);
+    long completeTo = Math.min(position, of(pipeNumber).firstOmittedIndex(position) - 1);
     // A history that has left out a quarantined series is not complete either.
     boolean owesHistory =
         resends(pipeNumber).stream().anyMatch(resend -> resend.index() > completeTo)
@@ -139,63 +124,20 @@ public final class Quarantine {
 
   /** Adds or replaces these series. */
   Quarantine with(long pipeNumber, List<QuarantinedSeries> series) {
-    Map<Long, SortedMap<SeriesKey, QuarantinedSeries>> all = new HashMap<>(byPipe);
-    SortedMap<SeriesKey, QuarantinedSeries> held = new TreeMap<>();
-    of(pipeNumber).forEach(one -> held.put(one.key(), one));
-    series.forEach(one -> held.put(one.key(), one));
-    all.put(pipeNumber, held);
+    Map<Long, OmittedSeries> all = new HashMap<>(byPipe);
+    all.put(pipeNumber, of(pipeNumber).with(series));
     return new Quarantine(all, resends, selectionSteps);
   }
 
   /** Removes all that belongs to this pipe. */
   Quarantine without(long pipeNumber) {
-    Map<Long, SortedMap<SeriesKey, QuarantinedSeries>> rest = new HashMap<>(byPipe);
+    Map<Long, OmittedSeries> rest = new HashMap<>(byPipe);
     rest.remove(pipeNumber);
     Map<Long, List<Resend>> sent = new HashMap<>(resends);
     sent.remove(pipeNumber);
     Map<Long, List<SelectionStep>> steps = new HashMap<>(selectionSteps);
     steps.remove(pipeNumber);
     return new Quarantine(rest, sent, steps);
-  }
-
-  /**
-   * The refused series as they are to be quarantined. Those that were quarantined before keep their
-   * first index.
-   *
-   * @param sinceIndex end of the range that was refused
-   */
-  List<QuarantinedSeries> refused(
-      long pipeNumber, long sinceIndex, long atMs, List<SeriesConflict> conflicts) {
-    SortedMap<SeriesKey, QuarantinedSeries> before =
-        byPipe.getOrDefault(pipeNumber, new TreeMap<>());
-    List<QuarantinedSeries> refused = new ArrayList<>();
-    for (SeriesConflict conflict : conflicts) {
-      SeriesKey key = new SeriesKey(conflict.device(), conflict.measurement());
-      QuarantinedSeries known = before.get(key);
-      long since = known == null ? sinceIndex : Math.min(known.sinceIndex(), sinceIndex);
-      long sinceMs = known == null || !known.held() ? atMs : known.sinceMs();
-      refused.add(new QuarantinedSeries(key, since, 0, sinceMs, conflict.reason()));
-    }
-    return refused;
-  }
-
-  /** How many series the pipe would have quarantined with these. */
-  int sizeWith(long pipeNumber, List<QuarantinedSeries> series) {
-    SortedMap<SeriesKey, QuarantinedSeries> before =
-        byPipe.getOrDefault(pipeNumber, new TreeMap<>());
-    long added = series.stream().filter(one -> !before.containsKey(one.key())).count();
-    return Math.addExact(before.size(), Math.toIntExact(added));
-  }
-
-  /** The pipe's quarantined series, released at {@code index}. */
-  List<QuarantinedSeries> rejoining(long pipeNumber, long index) {
-    return of(pipeNumber).stream()
-        .filter(QuarantinedSeries::held)
-        .map(
-            one ->
-                new QuarantinedSeries(
-                    one.key(), one.sinceIndex(), index, one.sinceMs(), one.reason()))
-        .toList();
   }
 
   @Override

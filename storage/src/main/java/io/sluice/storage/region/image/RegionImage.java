@@ -15,6 +15,7 @@ import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.point.TagFilter;
 import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.Delivery;
+import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.Removals;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.SourceProgress;
@@ -197,7 +198,9 @@ public record RegionImage(
     } else if (change instanceof Change.LeaderBegan leader) {
       return withEpochHistory(epochs.with(leader.firstIndex(), leader.number()));
     } else if (change instanceof Change.SeriesQuarantined held) {
-      return withQuarantine(quarantine.with(held.pipeNumber(), held.series()));
+      return withQuarantine(
+          quarantine.with(
+              held.pipeNumber(), held.series().stream().map(this::sharingNames).toList()));
     } else if (change instanceof Change.ResendAsked asked) {
       return withQuarantine(quarantine.with(asked.pipeNumber(), asked.resend()));
     } else if (change instanceof Change.SelectionStepAdded added) {
@@ -239,6 +242,7 @@ public record RegionImage(
   public long schemaHeapBytes() {
     return schemaBytes
         + hidden.heapBytes()
+        + quarantine.heapBytes()
         + (long) TYPE_CHANGE_BYTES * typeChanges.size()
         + propertyJournal.heapBytes()
         + receivedProperties.heapBytes();
@@ -255,6 +259,18 @@ public record RegionImage(
   /** Returns the log index of the newest deletion, or 0. */
   public long lastDeletion() {
     return hidden.lastIndex();
+  }
+
+  /** Replaces the names that were decoded from a log or a manifest with the schema's strings. */
+  private QuarantinedSeries sharingNames(QuarantinedSeries one) {
+    DeviceSchema device = schema.get(one.key().device());
+    SeriesSpec spec = device == null ? null : device.spec(one.key().measurement());
+    return new QuarantinedSeries(
+        spec == null ? one.key() : new SeriesKey(device.device(), spec.measurement()),
+        one.sinceIndex(),
+        one.rejoinIndex(),
+        one.sinceMs(),
+        one.reason());
   }
 
   private DeviceSchema extended(Change.SeriesAdded added) {

@@ -2,7 +2,10 @@ package io.sluice.storage.region.image;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.SeriesRoom;
+import io.sluice.common.value.Quality;
 import io.sluice.storage.point.SeriesInfo;
+import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.entry.LogEntry;
 import java.util.HashMap;
@@ -19,6 +22,7 @@ public final class SchemaGrowth {
   private final Map<String, Set<String>> added = new HashMap<>();
 
   private long heapBytes;
+  private long exemptBytes;
   private int deviceSeriesMax;
   private int devices;
   private int series;
@@ -40,6 +44,9 @@ public final class SchemaGrowth {
     } else if (entry instanceof LogEntry.LoadPoints load
         && !load.set().equals(image.appliedPositions().get(load.source()))) {
       load.series().forEach(growth::addSeries);
+      growth.exemptQualities();
+    } else if (entry instanceof LogEntry.AwaitRoom wait) {
+      growth.heapBytes = image.quarantine().of(wait.pipeNumber()).growthBy(wait.series());
     } else if (entry instanceof LogEntry.AlterSeries alter) {
       PropertyRules.alter(image, image.index() + 1, alter).changes().forEach(growth::addProperties);
     } else if (entry instanceof LogEntry.StartPropertyJournal) {
@@ -53,6 +60,13 @@ public final class SchemaGrowth {
     return growth;
   }
 
+  /** Returns the room that a new series takes, with or without a new device. */
+  public static SeriesRoom ofSeries(SeriesKey series, boolean newDevice) {
+    long deviceBytes = newDevice ? HeapSizes.ofDevice(series.device()) : 0;
+    return new SeriesRoom(
+        newDevice ? 1 : 0, 1, deviceBytes + HeapSizes.ofSeries(series.measurement()));
+  }
+
   private static long measure(RegionImage image, LogEntry entry) {
     RegionImage after =
         image.replay(ReplicatedPropertyRules.decide(image, image.index() + 1, entry).changes());
@@ -62,6 +76,11 @@ public final class SchemaGrowth {
   /** Returns the estimated additional heap; zero or less if the schema does not grow. */
   public long heapBytes() {
     return heapBytes;
+  }
+
+  /** Returns the part of {@link #heapBytes} that must fit into the share of a sender. */
+  public long sharedBytes() {
+    return heapBytes - exemptBytes;
   }
 
   /** Throws an error with status 509 if the path of a new series exceeds a limit. */
@@ -76,7 +95,7 @@ public final class SchemaGrowth {
     return devices;
   }
 
-  /** Returns the number of new series. */
+  /** Returns the number of new series that must fit into a quota. */
   public int series() {
     return series;
   }
@@ -84,6 +103,22 @@ public final class SchemaGrowth {
   /** Returns how many series the largest of the growing devices will have. */
   public int deviceSeriesMax() {
     return deviceSeriesMax;
+  }
+
+  /** A series that arrives without its qualities would show a failed sensor as good. */
+  private void exemptQualities() {
+    added.forEach(
+        (path, names) -> {
+          for (String name : names) {
+            String subject = Quality.subjectOf(name);
+            if (!Quality.isReserved(subject)
+                && (names.contains(subject)
+                    || image.series(new SeriesKey(path, subject)).isPresent())) {
+              series--;
+              exemptBytes += HeapSizes.ofSeries(name);
+            }
+          }
+        });
   }
 
   private void addColumns(String path, List<SeriesSpec> columns) {

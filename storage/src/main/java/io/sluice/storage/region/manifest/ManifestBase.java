@@ -3,7 +3,6 @@ package io.sluice.storage.region.manifest;
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.storage.point.SeriesSpec;
-import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.Removals;
 import io.sluice.storage.region.image.AppliedWrites;
 import io.sluice.storage.region.image.Change;
@@ -67,10 +66,7 @@ final class ManifestBase {
       changes.add(new Change.LeaderBegan(span.firstIndex(), span.number()));
     }
     for (long pipe : image.quarantine().pipes().stream().sorted().toList()) {
-      List<QuarantinedSeries> held = List.copyOf(image.quarantine().of(pipe));
-      if (!held.isEmpty()) {
-        changes.add(new Change.SeriesQuarantined(pipe, held));
-      }
+      changes.addAll(Change.SeriesQuarantined.inParts(pipe, image.quarantine().of(pipe).all()));
       image
           .quarantine()
           .resends(pipe)

@@ -97,6 +97,11 @@ public interface LocalRegion extends AutoCloseable {
   /** The region's state except its points, as of the last applied entry. */
   RegionImage image();
 
+  /** Returns the schema memory that a sending cluster may still take through this region. */
+  default long schemaBytesFreeFor(UUID sender) {
+    return Long.MAX_VALUE;
+  }
+
   /**
    * Returns whether a pipe at this position must wait until this replica has merged some files.
    * {@link #onAdvance} reports the merge.

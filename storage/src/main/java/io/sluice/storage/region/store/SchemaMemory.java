@@ -79,10 +79,12 @@ public final class SchemaMemory {
    * Reserves memory for an entry until {@link #release} is called, so that concurrent entries
    * cannot exceed the limit together.
    *
+   * @param overdraftBytes by how much the entry may exceed the limit
    * @throws StatusException with {@link StatusCode#SERIES_LIMIT} if the growth does not fit
    */
-  public synchronized void reserve(SchemaGrowth growth) throws StatusException {
-    if (growth.heapBytes() > freeBytes()) {
+  public synchronized void reserve(SchemaGrowth growth, long overdraftBytes)
+      throws StatusException {
+    if (growth.heapBytes() > freeBytes() + overdraftBytes) {
       throw limitReached("this region's leader");
     }
     long deviceSeriesMax = Math.max(limitBytes, heapBytes / HEAP_PART) / MERGED_SERIES_BYTES;

@@ -4,6 +4,7 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.DeletedRanges;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.tsfile.DeviceIds;
 import io.sluice.storage.tsfile.merge.TsFileConverter;
 import io.sluice.storage.tsfile.read.DeviceIndex;
@@ -121,15 +122,18 @@ public final class ChunkCutter implements TsFileCutter {
   public Contents contents(Path file) throws IOException {
     List<SeriesInfo> found = new ArrayList<>();
     Map<String, TimeRange> times = new HashMap<>();
+    // A file can have most of a node's series, which usually have few distinct definitions.
+    Map<SeriesSpec, SeriesSpec> specs = new HashMap<>();
     long points = 0;
     try (OpenTsFile in = OpenTsFile.open(file)) {
       for (IDeviceID id : in.devices()) {
         DeviceIndex index = DeviceIndex.read(in, id);
+        String device = DeviceIds.pathOf(id);
         for (DeviceIndex.Series series : index.series()) {
           // A column without remaining points exists by name only.
           if (!series.chunks().isEmpty()) {
-            String device = DeviceIds.pathOf(id);
-            found.add(new SeriesInfo(device, index.aligned(in), index.spec(in, series)));
+            SeriesSpec spec = specs.computeIfAbsent(index.spec(in, series), same -> same);
+            found.add(new SeriesInfo(device, index.aligned(in), spec));
             times.merge(device, timesOf(series), TimeRange::span);
             points +=
                 series.chunks().stream().mapToLong(chunk -> chunk.getStatistics().getCount()).sum();

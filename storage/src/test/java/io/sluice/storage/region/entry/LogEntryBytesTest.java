@@ -276,6 +276,23 @@ class LogEntryBytesTest {
   }
 
   @Test
+  void theEntriesOfWaitingSeriesHaveTheDocumentedFields() throws Exception {
+    List<SeriesKey> keys = List.of(new SeriesKey("d", "s"));
+    Map<LogEntry, String> bodies =
+        Map.of(
+            new LogEntry.AwaitRoom(3, 4, 5, keys),
+            "000000000000000300000000000000040000000000000005" + "0000000100000001640000000173",
+            new LogEntry.AdmitSeries(3, keys),
+            "0000000000000003" + "0000000100000001640000000173");
+    for (var sample : bodies.entrySet()) {
+      byte[] bytes = LogEntryBytes.encode(sample.getKey());
+      assertThat(HexFormat.of().formatHex(bytes, LogEntryBytes.HEADER_BYTES, bytes.length))
+          .isEqualTo(sample.getValue());
+      assertThat(LogEntryBytes.decode(ByteBuffer.wrap(bytes))).isEqualTo(sample.getKey());
+    }
+  }
+
+  @Test
   void expireDevicesHasTheDocumentedFields() throws Exception {
     LogEntry entry = new LogEntry.ExpireDevices(7, 5, new TreeSet<>(List.of("root.d")));
     byte[] bytes = LogEntryBytes.encode(entry);
@@ -482,6 +499,8 @@ class LogEntryBytesTest {
         new LogEntry.SetDelivery(1, new Delivery(SOURCE.clusterId(), 2)),
         new LogEntry.AddSelectionStep(1, 5, new SelectionStep(4, 2, 3, times)),
         new LogEntry.ChangeDeferrals(1, new Deferral.Defer(2, 3, List.of(PriorityClass.ALL), true)),
+        new LogEntry.AwaitRoom(1, 2, 3, List.of(new SeriesKey("root.v.d0", "s"))),
+        new LogEntry.AdmitSeries(1, List.of(new SeriesKey("root.v.d0", "s"))),
         new LogEntry.RemoveDeleted(1),
         new LogEntry.ExpirePoints(1, 2, 3),
         new LogEntry.ExpireDevices(1, 2, new TreeSet<>(List.of("root.v.d0"))),

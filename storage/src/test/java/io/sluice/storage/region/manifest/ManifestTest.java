@@ -427,7 +427,7 @@ class ManifestTest {
       again = again.replay(ManifestRecords.read(ByteBuffer.wrap(bytes.toByteArray()), files()));
     }
     assertThat(again.quarantine()).isEqualTo(image.quarantine());
-    assertThat(again.quarantine().of(4)).isEmpty();
+    assertThat(again.quarantine().of(4).all()).isEmpty();
     assertThat(again.baselines()).containsOnlyKeys(3L).isEqualTo(image.baselines());
     assertThat(again.writes()).isEqualTo(image.writes());
     assertThat(again.droppedIndex()).isEqualTo(9);

@@ -112,18 +112,18 @@ class SchemaMemoryTest extends StoreFixture {
     SchemaMemory schema = new SchemaMemory(495 * MEGABYTE);
     schema.setLimit(growth.heapBytes());
 
-    schema.reserve(growth);
-    assertThatThrownBy(() -> schema.reserve(growth)).hasMessageContaining("memory");
+    schema.reserve(growth, 0);
+    assertThatThrownBy(() -> schema.reserve(growth, 0)).hasMessageContaining("memory");
 
     schema.release(growth);
-    schema.reserve(growth);
+    schema.reserve(growth, 0);
   }
 
   @Test
   void oneDeviceCannotTakeTheWholeLimit() {
     SchemaMemory schema = new SchemaMemory(3 * MEGABYTE);
 
-    assertThatThrownBy(() -> schema.reserve(growthOfDevice(2_000)))
+    assertThatThrownBy(() -> schema.reserve(growthOfDevice(2_000), 0))
         .hasMessageContaining("one device may have at most 1310");
   }
 

@@ -1,5 +1,6 @@
 package io.sluice.sync.receiver.core;
 
+import io.sluice.common.sync.KnownSeries;
 import io.sluice.common.sync.Overlap;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SeriesConflict;
@@ -39,6 +40,9 @@ final class ChangesetLoad {
 
   /** What the targets refuse, gathered so that the sender hears of all at once. */
   private final List<SeriesConflict> conflicts = new ArrayList<>();
+
+  /** Why a target has no room for its new series; null if all have. */
+  private String limit;
 
   enum State {
     PENDING,
@@ -104,7 +108,10 @@ final class ChangesetLoad {
     return State.FAILED;
   }
 
-  /** Each failure ends the session at once, except for conflicts: they wait for the others. */
+  /**
+   * Each failure ends the session at once, except for conflicts and limits, which wait for the
+   * other parts.
+   */
   State loaded(Step step, LoadOutcome outcome) {
     pendingParts--;
     if (outcome instanceof LoadOutcome.Applied) {
@@ -113,6 +120,8 @@ final class ChangesetLoad {
       failed = true;
       if (outcome instanceof LoadOutcome.Conflict conflict) {
         conflicts.addAll(conflict.series());
+      } else if (outcome instanceof LoadOutcome.SeriesLimit reached) {
+        limit = reached.text();
       } else {
         lastWord.accept(refusal(step, outcome));
       }
@@ -122,6 +131,9 @@ final class ChangesetLoad {
     }
     if (!conflicts.isEmpty()) {
       lastWord.accept(new Frame.Conflict(conflictIndex, List.copyOf(conflicts)));
+    } else if (limit != null) {
+      // The session adds the known series, which needs I/O.
+      lastWord.accept(new Frame.SeriesLimit(conflictIndex, limit, KnownSeries.NONE));
     }
     return failed ? State.FAILED : State.EVERYWHERE;
   }

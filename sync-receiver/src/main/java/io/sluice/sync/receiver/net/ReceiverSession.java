@@ -78,7 +78,8 @@ public final class ReceiverSession {
       String database,
       SessionPositions positions,
       SessionCheckpoint checkpoint,
-      ChangesetParts parts) {
+      ChangesetParts parts,
+      RoomHandler room) {
     SessionHost.Feed key() {
       return new SessionHost.Feed(source, database);
     }
@@ -154,6 +155,8 @@ public final class ReceiverSession {
       say(repairs.answer(frame));
     } else if (frame instanceof Frame.OfProperties ofProperties && core.open()) {
       properties().receive(ofProperties);
+    } else if (frame instanceof Frame.RoomWanted && core.open()) {
+      feeding.room().answer().ifPresent(replies::send);
     } else if (frame instanceof Frame.RowsOffered) {
       rowsOffered = true;
     } else if (rows != null) {
@@ -316,8 +319,12 @@ public final class ReceiverSession {
     if (effect instanceof SessionEffect.Send send) {
       replies.send(send.frame());
     } else if (effect instanceof SessionEffect.SendAndClose send) {
-      logLast(send.last());
-      replies.sendAndClose(send.last());
+      Frame.FromReceiver last =
+          send.last() instanceof Frame.SeriesLimit limit
+              ? feeding.room().complete(limit, version())
+              : send.last();
+      logLast(last);
+      replies.sendAndClose(last);
     } else if (effect instanceof SessionEffect.Open open) {
       open(open.hello());
     } else if (effect instanceof SessionEffect.Leave) {
@@ -352,6 +359,12 @@ public final class ReceiverSession {
   private void logLast(Frame.FromReceiver last) {
     if (last instanceof Frame.Refused refused) {
       LOG.info("refused {}: {} ({})", senderAddress, refused.text(), refused.code());
+    } else if (last instanceof Frame.SeriesLimit limit) {
+      LOG.warn(
+          "new series of {} from {} must wait: {}",
+          feeding.database(),
+          senderAddress,
+          limit.cause());
     } else if (last instanceof Frame.Conflict conflict) {
       SeriesConflict first = conflict.series().get(0);
       LOG.warn(
@@ -392,7 +405,8 @@ public final class ReceiverSession {
             positions,
             new SessionCheckpoint(host, opened.home(), checkpoint, positions, senderAddress),
             new ChangesetParts(
-                host, lane, identity, checkpoint, hello.startTimeMs(), this::happened));
+                host, lane, identity, checkpoint, hello.startTimeMs(), this::happened),
+            new RoomHandler(host.cluster(), identity, hello, checkpoint.pipe().database()));
     Optional.ofNullable(host.feeding().put(feeding.key(), this))
         .ifPresent(ReceiverSession::superseded);
     boolean diverged = opened.start().diverged();

@@ -12,6 +12,7 @@ import io.sluice.sync.receiver.port.SenderUsers;
 import io.sluice.sync.receiver.port.TargetCluster;
 import io.sluice.sync.receiver.staging.StagingArea;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
@@ -59,6 +60,9 @@ public record SessionHost(
   /** Each takes room on the disk, and is made into a file of a region. */
   private static final int REPAIRING_MAX = 1;
 
+  private static final int SESSIONS_PER_SENDER_MIN = 16;
+  private static final int SESSIONS_PER_FREE_CONNECTION = 4;
+
   /** A source in one database. Senders to different databases never displace each other. */
   record Feed(Source source, String database) {}
 
@@ -90,6 +94,19 @@ public record SessionHost(
         new Semaphore(REPAIRING_MAX),
         new Semaphore(options.connectionsMax() / 2),
         new RowMemory());
+  }
+
+  /**
+   * Returns whether a cluster has so many sessions that it must leave the remaining connections to
+   * others. It needs one for each region, so a flood of new databases could take them all.
+   */
+  boolean hasItsShareOfSessions(UUID cluster) {
+    int heartbeats = options.connectionsMax() / 2 - heartbeatSlots.availablePermits();
+    int free = options.connectionsMax() - heartbeats - feeding.size();
+    int share = Math.max(SESSIONS_PER_SENDER_MIN, SESSIONS_PER_FREE_CONNECTION * free);
+    return feeding.size() >= share
+        && feeding.keySet().stream().filter(feed -> feed.source.clusterId().equals(cluster)).count()
+            >= share;
   }
 
   /** Returns this host as seen by a sender whose timestamps need this conversion. */

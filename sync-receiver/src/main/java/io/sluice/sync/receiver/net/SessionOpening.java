@@ -63,6 +63,11 @@ sealed interface SessionOpening {
       List<PipeId> currentPipes,
       int version)
       throws TargetUnavailableException, DatabaseImpossibleException {
+    if (host.hasItsShareOfSessions(hello.source().clusterId())) {
+      return new Refused(
+          Refusal.TOO_MANY_CONNECTIONS,
+          "the sender has too many databases for its share of dn_sync_max_concurrent_sender_num");
+    }
     String database = host.cluster().ensureDatabase(hello.database());
     List<TargetRegion> targets = host.cluster().targets(database);
     if (targets.isEmpty()) {

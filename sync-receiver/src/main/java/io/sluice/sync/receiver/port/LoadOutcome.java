@@ -29,6 +29,9 @@ public sealed interface LoadOutcome {
   /** The target's schema takes none of these series as the part has them. Nothing was done. */
   record Conflict(List<SeriesConflict> series) implements LoadOutcome {}
 
+  /** The target has no room for the new series of the part. Nothing was done. */
+  record SeriesLimit(String text) implements LoadOutcome {}
+
   /** The target will not take the part, whatever is left out of it. Nothing was done. */
   record Refused(String text) implements LoadOutcome {}
 

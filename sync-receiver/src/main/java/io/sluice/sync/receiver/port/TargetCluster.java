@@ -80,6 +80,11 @@ public interface TargetCluster {
   /** Where the tags, attributes and aliases of a source go. */
   TargetProperties properties(Source source, String database);
 
+  /** Returns the room for new series in a database. Only a cluster that limits them is asked. */
+  default TargetRoom room(String database) throws TargetUnavailableException {
+    throw new TargetUnavailableException("this cluster does not limit series");
+  }
+
   /** What of it is corrupt and can be restored from senders. */
   CorruptFiles corrupt();
 }

@@ -15,6 +15,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 
 /** A session of the production receiver that runs on the caller's thread, without a network. */
@@ -22,6 +23,7 @@ public final class DirectSession implements AutoCloseable {
   private final Queue<Runnable> tasks = new ArrayDeque<>();
   private final List<Frame.FromReceiver> answers = new ArrayList<>();
   private final ReceiverSession session;
+  private Optional<Frame.SeriesLimit> limit = Optional.empty();
 
   /** Begins a session in a version of the protocol. */
   public DirectSession(
@@ -55,6 +57,9 @@ public final class DirectSession implements AutoCloseable {
           @Override
           public void sendAndClose(Frame.FromReceiver last) {
             answers.add(last);
+            if (last instanceof Frame.SeriesLimit reached) {
+              limit = Optional.of(reached);
+            }
           }
         };
     session =
@@ -77,6 +82,11 @@ public final class DirectSession implements AutoCloseable {
   public void sendContent(byte[] content) {
     session.content(Unpooled.wrappedBuffer(content));
     answers();
+  }
+
+  /** Returns the frame that has ended the session for lack of room. */
+  public Optional<Frame.SeriesLimit> limit() {
+    return limit;
   }
 
   private List<Frame.FromReceiver> answers() {

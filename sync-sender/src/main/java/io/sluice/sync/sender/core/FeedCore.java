@@ -24,6 +24,7 @@ public final class FeedCore {
   private final Receivers receivers;
   private final RangeFlow ranges;
   private final PropertyFlow properties;
+  private final RoomFlow room;
   private final FeedHealth health;
   private final Watchdog watchdog;
   private final KeepAlive keepAlive;
@@ -55,8 +56,10 @@ public final class FeedCore {
 
   private Health restrictionNotice = Health.NORMAL;
 
-  /** The first series of the last conflict. */
-  private SeriesConflict refused;
+  /**
+   * What the feed reports if the last rejection has named only series that were omitted already.
+   */
+  private Trouble refused;
 
   private enum Goal {
     REST,
@@ -91,6 +94,7 @@ public final class FeedCore {
 
     this.ranges = new RangeFlow(options.windowChangesets(), scheduler.sends(), effects);
     this.properties = new PropertyFlow(syncProperties, ranges, effects);
+    this.room = new RoomFlow(options, effects);
     this.caller = scheduler.connects().caller(options.retryDelayMsFirst());
     this.link =
         new FeedLink(
@@ -165,8 +169,9 @@ public final class FeedCore {
       quarantined(held.fresh());
     } else if (event instanceof FeedEvent.QuarantineFailed failed) {
       fail(Trouble.Cause.SOURCE, "holding back series: " + failed.text());
-    } else if (event instanceof FeedEvent.QuarantineSize holding) {
-      health.quarantined(holding.series());
+    } else if (event instanceof FeedEvent.QuarantineChanged changed) {
+      health.quarantined(changed.conflicts());
+      room.follow(changed);
     } else if (event instanceof FeedEvent.Overwritten overwritten) {
       health.shared(overwritten.shared(), nowMs);
     } else if (event instanceof FeedEvent.Heard) {
@@ -216,7 +221,7 @@ public final class FeedCore {
       return;
     }
     if (feeding() && paused() && ranges.nothingLeft() && !properties.pending()) {
-      link.closeWhileIdle(nowMs + keepAlive.quietMs());
+      link.closeWhileIdle(nowMs + keepAlive.quietMs(room.anyWaiting()));
     } else if (feeding() && paused()) {
       pause();
     } else if (feeding()) {
@@ -280,6 +285,7 @@ public final class FeedCore {
     } else if (frame instanceof Frame.Greeting greeting) {
       properties.greeted(greeting.version());
       keepAlive.greeted(greeting.version());
+      room.greeted(greeting.version());
       greeted(greeting.clusterId());
     } else if (frame instanceof Frame.Welcome welcome) {
       welcome(welcome);
@@ -348,6 +354,10 @@ public final class FeedCore {
       }
     } else if (frame instanceof Frame.Conflict conflict) {
       conflict(conflict);
+    } else if (frame instanceof Frame.SeriesLimit limit) {
+      seriesLimit(limit);
+    } else if (frame instanceof Frame.Room answer) {
+      room.received(answer.room());
     } else if (frame instanceof Frame.OfProperties ofProperties) {
       properties.received(ofProperties);
     } else if (frame instanceof Frame.Shared shared) {
@@ -358,10 +368,22 @@ public final class FeedCore {
   // ------------------------------------------------------------------ what the receiver refuses
 
   private void conflict(Frame.Conflict conflict) {
-    refused = conflict.series().get(0);
+    SeriesConflict first = conflict.series().get(0);
+    refused =
+        new Trouble(
+            Trouble.Cause.CONFLICT,
+            first.device() + "." + first.measurement() + ": " + first.reason());
     effects.add(FeedLog.refused(conflict));
     link.close(FeedPhase.QUARANTINING);
     effects.add(new FeedEffect.QuarantineSeries(conflict.end(), conflict.series()));
+  }
+
+  private void seriesLimit(Frame.SeriesLimit limit) {
+    refused = new Trouble(Trouble.Cause.TRANSFER, limit.cause());
+    room.rejected(nowMs);
+    effects.add(FeedLog.noRoom(limit));
+    link.close(FeedPhase.QUARANTINING);
+    effects.add(new FeedEffect.AwaitRoom(limit));
   }
 
   private void quarantined(int fresh) {
@@ -369,8 +391,7 @@ public final class FeedCore {
       link.connect(nowMs);
     } else {
       // They were left out already and are refused all the same: without a delay this would loop.
-      String series = refused.device() + "." + refused.measurement();
-      fail(Trouble.Cause.CONFLICT, series + ": " + refused.reason());
+      link.fail(refused, dropped(), nowMs);
     }
   }
 
@@ -449,6 +470,7 @@ public final class FeedCore {
     lookDuringLinger();
     properties.tick(nowMs);
     ranges.tick(nowMs);
+    room.poll(ranges.position(), nowMs);
     // After a priority row, the pings of an idle connection cost about as much as a handshake.
     boolean needless =
         paused() || (allowance == Allowance.PRIORITY_ONLY && ranges.position() == sessionStart);
@@ -459,7 +481,7 @@ public final class FeedCore {
             || watchdog.unmovedMs(nowMs)
                 >= keepAlive.idleMsMax(ranges.position() > sessionStart))) {
       // A receiver of a thousand feeds need not keep connections of those with nothing to send.
-      link.closeWhileIdle(nowMs + keepAlive.quietMs());
+      link.closeWhileIdle(nowMs + keepAlive.quietMs(room.anyWaiting()));
       unexamined = allowance == Allowance.PRIORITY_ONLY;
       return;
     }
@@ -571,12 +593,13 @@ public final class FeedCore {
     terms = present;
     link.liveFirst(present.liveFirst());
     keepAlive.metered(present.metered());
+    room.metered(present.metered());
   }
 
   /** Always normal for a pipe that does not run. */
   public Health health() {
     return goal == Goal.RUN
-        ? health.health().and(properties.health()).and(restrictionNotice)
+        ? health.health().and(room.health()).and(properties.health()).and(restrictionNotice)
         : Health.NORMAL;
   }
 

@@ -3,6 +3,7 @@ package io.sluice.sync.sender.core;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.SeriesConflict;
+import io.sluice.common.sync.SeriesRoom;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.sync.sender.core.link.SendTurns;
 import java.util.List;
@@ -84,6 +85,12 @@ public sealed interface FeedEffect {
    * {@code sinceIndex} on; answered by SeriesQuarantined or QuarantineFailed.
    */
   record QuarantineSeries(long sinceIndex, List<SeriesConflict> series) implements FeedEffect {}
+
+  /** Omits the series that the receiver lacks; answered like {@link QuarantineSeries}. */
+  record AwaitRoom(Frame.SeriesLimit limit) implements FeedEffect {}
+
+  /** Releases the waiting series that fit into the room that was measured at a position. */
+  record AdmitWaiting(long position, SeriesRoom room) implements FeedEffect {}
 
   /** Write a line to sync.log. */
   record Log(boolean warn, String text) implements FeedEffect {}

@@ -127,8 +127,14 @@ public sealed interface FeedEvent {
 
   record PropertiesReadFailed(long token, String text) implements FeedEvent {}
 
-  /** So many series are quarantined now. */
-  record QuarantineSize(int series) implements FeedEvent {}
+  /**
+   * The omitted series have changed.
+   *
+   * @param example the path of a series that waits for room
+   * @param releasing whether released series have yet to arrive
+   */
+  record QuarantineChanged(int conflicts, int waiting, Optional<String> example, boolean releasing)
+      implements FeedEvent {}
 
   /** More bytes of a file were written to the socket. */
   record Sent(long bytes) implements FeedEvent {}

@@ -32,6 +32,11 @@ final class FeedLog {
             .formatted(conflict.series().size(), conflict.end(), named(conflict.series())));
   }
 
+  static FeedEffect.Log noRoom(Frame.SeriesLimit limit) {
+    return new FeedEffect.Log(
+        true, "new series wait from %d on: %s".formatted(limit.end(), limit.cause()));
+  }
+
   /**
    * @param next where it goes on; empty: at the same node
    */

@@ -19,7 +19,7 @@ import io.sluice.common.sync.frame.Frame;
  *               Unsettled
  * HELLO         Welcome                    FEEDING, or NOTICE when it is not to run
  * FEEDING       Stop, Drop                 NOTICE
- *               Conflict                   QUARANTINING
+ *               Conflict, SeriesLimit      QUARANTINING
  *               Probed: a better address   CONNECTING, once nothing is under way
  *               OpenFailed                 WAITING
  *               Tick, with nothing to send QUIET
@@ -105,6 +105,7 @@ enum FeedPhase {
     } else if (frame instanceof Frame.FileAccept
         || frame instanceof Frame.Applied
         || frame instanceof Frame.Conflict
+        || frame instanceof Frame.OfRoom
         || frame instanceof Frame.OfProperties
         || frame instanceof Frame.Shared) {
       // The receiver sent it before it read the notice.

@@ -89,9 +89,13 @@ final class KeepAlive {
         : options.idleMsMax() / UNUSED_IDLE_DIVISOR;
   }
 
-  /** Returns the time after which a feed without data asks whether the receiver has lost any. */
-  long quietMs() {
-    return (saves() ? METERED_QUIET_FACTOR : QUIET_FACTOR) * options.idleMsMax();
+  /**
+   * Returns the time after which a feed without data asks whether the receiver has lost any, or has
+   * room for series that wait.
+   */
+  long quietMs(boolean seriesWait) {
+    long quietMs = (saves() ? METERED_QUIET_FACTOR : QUIET_FACTOR) * options.idleMsMax();
+    return seriesWait ? quietMs / QUIET_FACTOR : quietMs;
   }
 
   private boolean saves() {

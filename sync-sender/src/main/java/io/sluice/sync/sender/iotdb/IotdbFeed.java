@@ -286,7 +286,7 @@ public final class IotdbFeed implements Feed {
       // Another feed has connected, and this one waits for its turn.
       health.welcomed(false);
     }
-    health.quarantined(region.quarantined(pipe.number()));
+    health.quarantined(region.quarantined(pipe.number()).conflicts());
     return health
         .health()
         .and(pipe.scope().syncProperties() ? NO_PROPERTIES : Health.NORMAL)

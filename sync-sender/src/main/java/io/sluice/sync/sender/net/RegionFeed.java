@@ -18,6 +18,7 @@ import io.sluice.sync.sender.core.FeedTerms;
 import io.sluice.sync.sender.core.Health;
 import io.sluice.sync.sender.core.link.Allowance;
 import io.sluice.sync.sender.port.Backlog;
+import io.sluice.sync.sender.port.QuarantineSize;
 import io.sluice.sync.sender.port.SourceRegion;
 import io.sluice.sync.sender.report.FeedReport;
 import io.sluice.sync.sender.report.Shipped;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -97,7 +99,9 @@ public final class RegionFeed implements Feed {
   private boolean closed;
 
   /** What the core was last told of series quarantined. */
-  private int toldHeld;
+  private QuarantineSize toldHeld = QuarantineSize.NONE;
+
+  private boolean toldReleasing;
 
   /** The backlog and the lag count from here until the receiver has named a position. */
   private volatile long inheritedPosition;
@@ -183,10 +187,17 @@ public final class RegionFeed implements Feed {
   }
 
   private void countQuarantine() {
-    int held = region.quarantined(pipe.number());
-    if (held != toldHeld) {
+    QuarantineSize held = region.quarantined(pipe.number());
+    boolean releasing = region.isReleasing(pipe.number(), core.position());
+    if (!held.equals(toldHeld) || releasing != toldReleasing) {
+      toldReleasing = releasing;
       toldHeld = held;
-      step(new FeedEvent.QuarantineSize(held));
+      step(
+          new FeedEvent.QuarantineChanged(
+              held.conflicts(),
+              held.waiting(),
+              region.anyWaiting(pipe.number()).map(pipe.scope().prefix()::map),
+              releasing));
     }
   }
 
@@ -435,7 +446,12 @@ public final class RegionFeed implements Feed {
     } else if (effect instanceof FeedEffect.SealSoon) {
       region.sealSoon();
     } else if (effect instanceof FeedEffect.QuarantineSeries hold) {
-      onOpener(() -> quarantineOnWorker(hold));
+      omit(() -> region.quarantine(pipe.number(), hold.sinceIndex(), hold.series()));
+    } else if (effect instanceof FeedEffect.AwaitRoom wait) {
+      UUID receivedBy = receiver;
+      omit(() -> region.awaitRoom(pipe.number(), pipe.scope(), receivedBy, wait.limit()));
+    } else if (effect instanceof FeedEffect.AdmitWaiting admit) {
+      onOpener(() -> admitOnWorker(admit));
     } else if (effect instanceof FeedEffect.Finished finished) {
       if (finished.dropped()) {
         dropTold.run();
@@ -575,14 +591,25 @@ public final class RegionFeed implements Feed {
     }
   }
 
-  private void quarantineOnWorker(FeedEffect.QuarantineSeries hold) {
+  /** Runs a call that omits series and returns their number on an opener. */
+  private void omit(Callable<Integer> call) {
+    onOpener(
+        () -> {
+          try {
+            postWithQuarantine(new FeedEvent.SeriesQuarantined(call.call()));
+          } catch (Exception | Error e) {
+            LOG.warn("pipe {} {}: series cannot be quarantined", pipe.name(), region.id(), e);
+            postWithQuarantine(new FeedEvent.QuarantineFailed(String.valueOf(e.getMessage())));
+          }
+        });
+  }
+
+  private void admitOnWorker(FeedEffect.AdmitWaiting admit) {
     try {
-      postWithQuarantine(
-          new FeedEvent.SeriesQuarantined(
-              region.quarantine(pipe.number(), hold.sinceIndex(), hold.series())));
-    } catch (IOException | RuntimeException | Error e) {
-      LOG.warn("pipe {} {}: series cannot be quarantined", pipe.name(), region.id(), e);
-      postWithQuarantine(new FeedEvent.QuarantineFailed(String.valueOf(e.getMessage())));
+      region.admitWaiting(pipe.number(), pipe.scope(), admit.position(), admit.room());
+      onLoop(this::countQuarantine);
+    } catch (IOException e) {
+      LOG.warn("pipe {} {}: waiting series cannot be released yet", pipe.name(), region.id(), e);
     }
   }
 

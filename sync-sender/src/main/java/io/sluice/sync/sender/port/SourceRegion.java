@@ -6,6 +6,7 @@ import io.sluice.common.sync.PipeId;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.SeriesConflict;
+import io.sluice.common.sync.SeriesRoom;
 import io.sluice.common.sync.frame.Frame;
 import java.io.IOException;
 import java.util.List;
@@ -106,7 +107,38 @@ public interface SourceRegion {
   default void selectionChanged(long pipeNumber, PipeScope scope) {}
 
   /** How many series the pipe has quarantined of this region now. Not blocking. */
-  int quarantined(long pipeNumber);
+  QuarantineSize quarantined(long pipeNumber);
+
+  /**
+   * Omits the series with unsent points that the receiver lacks, as {@link #quarantine} does.
+   * Series that are created while any of them waits are omitted too.
+   *
+   * @return how many series were not omitted so far
+   * @throws IOException if that may not have been recorded
+   */
+  default int awaitRoom(long pipeNumber, PipeScope scope, UUID receiver, Frame.SeriesLimit limit)
+      throws IOException {
+    throw new IOException(limit.cause());
+  }
+
+  /**
+   * Releases the waiting series that fit.
+   *
+   * @param position what the receiver had applied before it measured the room
+   * @throws IOException if that may not have been recorded
+   */
+  default void admitWaiting(long pipeNumber, PipeScope scope, long position, SeriesRoom room)
+      throws IOException {}
+
+  /** Returns whether a receiver at this position has yet to get released series. Not blocking. */
+  default boolean isReleasing(long pipeNumber, long position) {
+    return false;
+  }
+
+  /** Returns the path of a series that waits for room. Not blocking. */
+  default Optional<String> anyWaiting(long pipeNumber) {
+    return Optional.empty();
+  }
 
   /** Forgets what a dropped pipe had quarantined, if that can be recorded now. */
   void forgetPipe(long pipeNumber, long destination);

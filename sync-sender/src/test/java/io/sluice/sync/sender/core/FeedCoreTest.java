@@ -21,6 +21,7 @@ import io.sluice.sync.sender.core.FeedEffect.Stream;
 import io.sluice.sync.sender.core.link.SendTurns;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -233,7 +234,7 @@ class FeedCoreTest extends FeedFixture {
     assertThat(hear(new Frame.Conflict(5, REFUSED)))
         .containsExactly(new Disconnect(), new FeedEffect.QuarantineSeries(5, REFUSED));
     on(new FeedEvent.Tick());
-    on(new FeedEvent.QuarantineSize(1));
+    on(new FeedEvent.QuarantineChanged(1, 0, Optional.empty(), false));
     assertThat(on(new FeedEvent.SeriesQuarantined(1))).hasOnlyElementsOfType(Connect.class);
     assertThat(core.health().level()).isEqualTo(Health.Level.WARN);
     connect();
@@ -243,7 +244,7 @@ class FeedCoreTest extends FeedFixture {
     assertThat(core.position()).isEqualTo(5);
     assertThat(core.health().level()).as("while it is held back").isEqualTo(Health.Level.WARN);
     assertThat(core.health().cause()).contains("1 series held back");
-    on(new FeedEvent.QuarantineSize(0));
+    on(new FeedEvent.QuarantineChanged(0, 0, Optional.empty(), false));
     assertThat(core.health()).isEqualTo(Health.NORMAL);
   }
 

@@ -212,8 +212,9 @@ public final class FakeSourceRegion implements SourceRegion {
   }
 
   @Override
-  public synchronized int quarantined(long pipeNumber) {
-    return (int) of(pipeNumber).values().stream().filter(one -> one.rejoin() == 0).count();
+  public synchronized QuarantineSize quarantined(long pipeNumber) {
+    return new QuarantineSize(
+        (int) of(pipeNumber).values().stream().filter(one -> one.rejoin() == 0).count(), 0);
   }
 
   @Override

@@ -144,7 +144,7 @@ public abstract class SourceRegionContract {
     refused.file().orElseThrow().close();
     assertThat(region().quarantine(PIPE, refused.end(), List.of(series()))).isEqualTo(1);
     assertThat(region().quarantine(PIPE, refused.end(), List.of(series()))).isZero();
-    assertThat(region().quarantined(PIPE)).isEqualTo(1);
+    assertThat(region().quarantined(PIPE).conflicts()).isEqualTo(1);
     assertThat(next(first.end(), NO_START_TIME).file()).as("left out").isEmpty();
     ChangesetFile before = next(0, NO_START_TIME).file().orElseThrow();
     before.close();
@@ -156,7 +156,7 @@ public abstract class SourceRegionContract {
     rejoin(PIPE);
     write(12);
     seal();
-    assertThat(region().quarantined(PIPE)).isZero();
+    assertThat(region().quarantined(PIPE).conflicts()).isZero();
     List<Long> lengths = new ArrayList<>();
     long position = first.end();
     while (position < region().lastDataIndex()) {

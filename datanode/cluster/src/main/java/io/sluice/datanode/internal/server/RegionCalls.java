@@ -25,6 +25,8 @@ import io.sluice.common.rpc.RemovalHistoryReq;
 import io.sluice.common.rpc.RemovalHistoryResp;
 import io.sluice.common.rpc.ScanReq;
 import io.sluice.common.rpc.ScanResp;
+import io.sluice.common.rpc.SchemaShareResp;
+import io.sluice.common.rpc.SeriesNamesResp;
 import io.sluice.common.rpc.SeriesQuery;
 import io.sluice.common.rpc.SeriesResp;
 import io.sluice.common.rpc.SharedRegionsResp;
@@ -50,6 +52,8 @@ import io.sluice.datanode.request.RegionRequest;
 import io.sluice.datanode.request.RemovalHistoryRequest;
 import io.sluice.datanode.request.RepairRequest;
 import io.sluice.datanode.request.ScanMessages;
+import io.sluice.datanode.request.SchemaShareRequest;
+import io.sluice.datanode.request.SeriesNamesRequest;
 import io.sluice.datanode.request.SeriesRequest;
 import io.sluice.datanode.request.SummaryRequest;
 import io.sluice.datanode.request.SyncStateRequest;
@@ -263,6 +267,24 @@ abstract class RegionCalls implements DataNodeService.Iface, AutoCloseable {
         "Usage",
         () -> UsageRequest.toWire(ask(regionUuid, new UsageRequest())),
         RegionUsageResp::new);
+  }
+
+  @Override
+  public SchemaShareResp schemaShare(String regionUuid, String senderUuid) {
+    return answer(
+        "SchemaShare",
+        () ->
+            SchemaShareRequest.toWire(
+                ask(regionUuid, new SchemaShareRequest(UUID.fromString(senderUuid)))),
+        SchemaShareResp::new);
+  }
+
+  @Override
+  public SeriesNamesResp seriesNames(String regionUuid, String path, String afterDevice) {
+    return answer(
+        "SeriesNames",
+        () -> SeriesNamesRequest.toWire(ask(regionUuid, new SeriesNamesRequest(path, afterDevice))),
+        SeriesNamesResp::new);
   }
 
   @Override

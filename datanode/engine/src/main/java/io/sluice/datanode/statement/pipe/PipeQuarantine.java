@@ -12,6 +12,7 @@ import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.storage.region.ApplyResult;
+import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.entry.LogEntry;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -77,13 +78,24 @@ final class PipeQuarantine {
       detail.getRegion(),
       detail.getDatabase(),
       part.series().key().path(),
-      part.dropped() ? "DROPPED" : part.series().held() ? "HELD" : "REJOINING",
+      state(part),
       ShownTime.of(part.series().sinceMs(), base.zone()),
       part.series().sinceIndex(),
       points && part.times().first() > Long.MIN_VALUE ? base.shown(part.times().first()) : null,
       points ? base.shown(part.times().last()) : null,
-      part.series().reason()
+      part.series().reason().equals(QuarantinedSeries.NO_ROOM)
+          ? "the receiver had no room for a new series"
+          : part.series().reason()
     };
+  }
+
+  private static String state(QuarantinedRange part) {
+    if (part.dropped()) {
+      return "DROPPED";
+    } else if (part.series().waits()) {
+      return "WAITING";
+    }
+    return part.series().held() ? "HELD" : "REJOINING";
   }
 
   /**

@@ -32,8 +32,12 @@ record QuarantineLoss(ClusterRegions regions, ConfigNodeClient configNode) {
             pipe.getStatus() == PipeStatus.DROP ? List.of() : quarantined(pipe, databases);
         if (!series.isEmpty()) {
           sentences.add(
-              "Pipe %s has not sent %d quarantined series, such as %s. They were deleted."
-                  .formatted(pipe.getName(), series.size(), series.get(0)));
+              "Pipe %s has not sent %s%d quarantined series, such as %s. They were deleted."
+                  .formatted(
+                      pipe.getName(),
+                      series.size() < QuarantineRequest.WAITING_SERIES_MAX ? "" : "at least ",
+                      series.size(),
+                      series.get(0)));
         }
       }
     } catch (StatusException e) {

@@ -280,6 +280,8 @@ final class FetchedPoints {
       throw new StatusException(StatusCode.METADATA_ERROR, conflict.series().get(0).reason());
     } else if (outcome instanceof LoadOutcome.Refused refused) {
       throw new StatusException(StatusCode.PIPE_ERROR, refused.text());
+    } else if (outcome instanceof LoadOutcome.SeriesLimit limit) {
+      throw new StatusException(StatusCode.PIPE_ERROR, limit.text());
     } else if (outcome instanceof LoadOutcome.Unavailable unavailable) {
       throw new StatusException(StatusCode.PIPE_ERROR, unavailable.text());
     }

@@ -26,6 +26,7 @@ import io.sluice.sync.receiver.port.TargetDigests;
 import io.sluice.sync.receiver.port.TargetHistory;
 import io.sluice.sync.receiver.port.TargetProperties;
 import io.sluice.sync.receiver.port.TargetRegion;
+import io.sluice.sync.receiver.port.TargetRoom;
 import io.sluice.sync.receiver.port.TargetUnavailableException;
 import io.sluice.sync.receiver.port.TargetUploads;
 import java.nio.file.Path;
@@ -127,6 +128,11 @@ public final class CatalogTargets implements TargetCluster {
   @Override
   public TargetProperties properties(Source source, String database) {
     return new CatalogProperties(regions, calls, source, database);
+  }
+
+  @Override
+  public TargetRoom room(String database) {
+    return new CatalogRoom(regions, calls, database);
   }
 
   @Override

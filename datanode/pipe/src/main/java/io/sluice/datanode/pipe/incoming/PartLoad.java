@@ -1,5 +1,6 @@
 package io.sluice.datanode.pipe.incoming;
 
+import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.Overlap;
 import io.sluice.datanode.routing.RegionAccess;
@@ -69,7 +70,10 @@ final class PartLoad {
     } else if (result instanceof ApplyResult.Refused refused) {
       return new LoadOutcome.Refused(refused.message());
     }
-    return new LoadOutcome.Unavailable(((ApplyResult.Unavailable) result).message());
+    var unavailable = (ApplyResult.Unavailable) result;
+    return unavailable.code() == StatusCode.SERIES_LIMIT
+        ? new LoadOutcome.SeriesLimit(unavailable.message())
+        : new LoadOutcome.Unavailable(unavailable.message());
   }
 
   private static LoadOutcome failed(RegionAccess region, Throwable cause) {

@@ -11,6 +11,7 @@ import io.sluice.storage.region.MemoryRows;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.defer.PriorityClass;
+import io.sluice.storage.region.image.OmittedSeries;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.tsfile.cut.TsFileCutter;
@@ -60,8 +61,8 @@ final class PriorityWatch {
       return true;
     }
 
-    Set<SeriesKey> held = image.quarantine().held(wanted.pipeNumber());
-    Predicate<SeriesKey> sent = urgent.and(key -> !held.contains(key));
+    OmittedSeries omitted = image.quarantine().of(wanted.pipeNumber());
+    Predicate<SeriesKey> sent = urgent.and(key -> !omitted.holds(key));
     try (RegionView view = region.view()) {
       List<SeriesKey> series =
           view.series(bulk.priorities()).stream().map(SeriesInfo::key).filter(sent).toList();

@@ -6,8 +6,7 @@ import io.sluice.common.sync.frame.Frame;
 import io.sluice.storage.point.PropertyLayer;
 import io.sluice.storage.point.PropertyUpdate;
 import io.sluice.storage.point.SeriesInfo;
-import io.sluice.storage.point.SeriesKey;
-import io.sluice.storage.region.QuarantinedSeries;
+import io.sluice.storage.region.image.OmittedSeries;
 import io.sluice.storage.region.image.PropertyJournal.Revision;
 import io.sluice.storage.region.image.PropertyMerge;
 import io.sluice.storage.region.image.RegionImage;
@@ -18,8 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Builds the batches of tags, attributes and aliases that a pipe sends of a region. */
 final class PropertyExport {
@@ -46,16 +43,12 @@ final class PropertyExport {
     if (due.isEmpty()) {
       return Optional.empty();
     }
-    Set<SeriesKey> quarantined =
-        image.quarantine().of(wanted.pipeNumber()).stream()
-            .filter(QuarantinedSeries::held)
-            .map(QuarantinedSeries::key)
-            .collect(Collectors.toSet());
+    OmittedSeries quarantined = image.quarantine().of(wanted.pipeNumber());
     PatternSet selected = wanted.scope().selection().series();
     List<PropertyUpdate> updates =
         due.stream()
             .map(Revision::series)
-            .filter(key -> !quarantined.contains(key) && selected.matches(key.path()))
+            .filter(key -> !quarantined.holds(key) && selected.matches(key.path()))
             .flatMap(key -> image.series(key).stream())
             .map(series -> update(image, series, wanted))
             .toList();

@@ -8,6 +8,7 @@ import io.sluice.common.sync.PipeId;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.SeriesConflict;
+import io.sluice.common.sync.SeriesRoom;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.WallClock;
@@ -30,11 +31,13 @@ import io.sluice.storage.region.Removals;
 import io.sluice.storage.region.compact.FreedRanges;
 import io.sluice.storage.region.defer.Deferral;
 import io.sluice.storage.region.entry.LogEntry;
+import io.sluice.storage.region.image.OmittedSeries;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.tsfile.cut.TsFileCutter;
 import io.sluice.sync.sender.port.Backlog;
 import io.sluice.sync.sender.port.Pace;
+import io.sluice.sync.sender.port.QuarantineSize;
 import io.sluice.sync.sender.port.ReadyRange;
 import io.sluice.sync.sender.port.SourceRegion;
 import io.sluice.sync.sender.port.Wanted;
@@ -67,6 +70,7 @@ public final class RegionSource implements SourceRegion {
   private final SliceReader slices;
   private final PriorityWatch priorities;
   private final SelectionLog selections;
+  private final WaitingSeriesLog waiting;
   private final PipeBaselines baselines;
   private final ShippingOrder order;
   private final ConfigNodePipes pipes;
@@ -101,6 +105,7 @@ public final class RegionSource implements SourceRegion {
     this.precision = precision;
     this.region = region;
     this.selections = new SelectionLog(region);
+    this.waiting = new WaitingSeriesLog(region, cutter, this::propose);
     this.baselines = baselines;
     this.order = order;
     this.pipes = pipes;
@@ -185,6 +190,8 @@ public final class RegionSource implements SourceRegion {
       // The view keeps the files until they are linked or copied.
       try (RegionView view = region.view()) {
         Optional<MemoryRows.Slice> offered = offeredRows(index, now);
+        // The view and the rows have no series that is created after this call.
+        waiting.follow(now, index);
         RegionFacts facts = facts(durableIndex, view, offered, index, now);
         Plan plan = Planner.plan(facts, index, now);
 
@@ -370,15 +377,48 @@ public final class RegionSource implements SourceRegion {
   @Override
   public int quarantine(long pipeNumber, long sinceIndex, List<SeriesConflict> series)
       throws IOException {
-    Set<SeriesKey> before = region.image().quarantine().held(pipeNumber);
+    OmittedSeries before = region.image().quarantine().of(pipeNumber);
     // The files of unfinished gaps lose these series too, and must stay until their release.
     long since = completeTo(pipeNumber, sinceIndex - 1) + 1;
     propose(new LogEntry.QuarantineSeries(pipeNumber, since, WallClock.SYSTEM.nowMs(), series));
     return (int)
         series.stream()
             .map(one -> new SeriesKey(one.device(), one.measurement()))
-            .filter(key -> !before.contains(key))
+            .filter(key -> !before.holds(key))
             .count();
+  }
+
+  @Override
+  public int awaitRoom(long pipeNumber, PipeScope scope, UUID receiver, Frame.SeriesLimit limit)
+      throws IOException {
+    return waiting.rejected(pipeNumber, scope, receiver, limit);
+  }
+
+  @Override
+  public void admitWaiting(long pipeNumber, PipeScope scope, long position, SeriesRoom room)
+      throws IOException {
+    waiting.admit(pipeNumber, scope, position, room);
+  }
+
+  @Override
+  public boolean isReleasing(long pipeNumber, long position) {
+    return region
+        .image()
+        .quarantine()
+        .of(pipeNumber)
+        .hasReleaseAfter(completeTo(pipeNumber, position));
+  }
+
+  @Override
+  public Optional<String> anyWaiting(long pipeNumber) {
+    return region
+        .image()
+        .quarantine()
+        .of(pipeNumber)
+        .held()
+        .filter(QuarantinedSeries::waits)
+        .findFirst()
+        .map(series -> series.key().path());
   }
 
   @Override
@@ -387,9 +427,9 @@ public final class RegionSource implements SourceRegion {
   }
 
   @Override
-  public int quarantined(long pipeNumber) {
-    return (int)
-        region.image().quarantine().of(pipeNumber).stream().filter(QuarantinedSeries::held).count();
+  public QuarantineSize quarantined(long pipeNumber) {
+    OmittedSeries omitted = region.image().quarantine().of(pipeNumber);
+    return new QuarantineSize(omitted.heldCount() - omitted.waitingCount(), omitted.waitingCount());
   }
 
   @Override
@@ -405,6 +445,7 @@ public final class RegionSource implements SourceRegion {
   @Override
   public void forgetPipe(long pipeNumber, long destination) {
     releaseRows(pipeNumber, Long.MAX_VALUE);
+    waiting.forget(pipeNumber);
     try {
       Optional<LogEntry> passed = PassedRanges.atDrop(region.image(), pipeNumber, destination);
       if (features.test(Feature.REMOVAL_RECORDS) && passed.isPresent()) {

@@ -46,7 +46,9 @@ final class SealedFileChangeset {
       throws IOException, StatusException {
     // The receiver would refuse a corrupt file, and a copy's new checksum would hide the damage.
     whole(file);
+    // Only selected series with omitted times get an entry, because a file can have very many.
     Map<SeriesKey, List<TimeRange>> omitted = new HashMap<>();
+    boolean whole = true;
     if (!omissions.sparesAll(file) || overwritten.possible()) {
       for (SeriesInfo series : cutter.series(file.path())) {
         List<TimeRange> times = new ArrayList<>(omissions.of(series, file.end(), file.route()));
@@ -55,12 +57,13 @@ final class SealedFileChangeset {
               overwritten.in(
                   PartsView.of(file), series, file.times(), omissions.deletions(series)));
         }
-        omitted.put(series.key(), times);
+        whole &= times.stream().allMatch(range -> range.intersect(file.times()).empty());
+        if (!times.isEmpty() && omissions.filter().includes(series.key())) {
+          omitted.put(series.key(), times);
+        }
       }
     }
-    if (omitted.values().stream()
-        .flatMap(List::stream)
-        .allMatch(times -> times.intersect(file.times()).empty())) {
+    if (whole) {
       return Optional.of(linked(file, target));
     }
     return cutter
@@ -69,7 +72,10 @@ final class SealedFileChangeset {
             target,
             UnaryOperator.identity(),
             Long.MIN_VALUE,
-            key -> omitted.getOrDefault(key, List.of()))
+            key ->
+                omissions.filter().includes(key)
+                    ? omitted.getOrDefault(key, List.of())
+                    : List.of(TimeRange.ALL))
         .map(cut -> new OutgoingFile(target, cut.lengthBytes(), cut.crc32c()));
   }
 

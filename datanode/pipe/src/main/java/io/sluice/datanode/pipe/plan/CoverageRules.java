@@ -4,12 +4,14 @@ import io.sluice.common.sync.Coverage;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.time.TimeRange;
-import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.sync.sender.port.Wanted;
 import java.util.Optional;
 
 /** Decides when a pipe may tell its receiver that it has delivered everything so far (ADR 74). */
 public final class CoverageRules {
+  /** A coverage names each omitted series, and crosses the link whenever one is added. */
+  private static final int WAITING_SERIES_MAX = 100;
+
   private CoverageRules() {}
 
   /**
@@ -21,6 +23,8 @@ public final class CoverageRules {
     boolean complete =
         outlook.deferrals.completeTo(end) == end
             && outlook.selections.alteredAt() <= end
+            && outlook.image.quarantine().of(wanted.pipeNumber()).waitingCount()
+                <= WAITING_SERIES_MAX
             && outlook.image.quarantine().stepIndexes(wanted.pipeNumber()).higher(end) == null
             && facts.parts().files().stream()
                 .noneMatch(file -> file.start() < end && end < file.end());
@@ -35,8 +39,11 @@ public final class CoverageRules {
         scope.prefix().map(outlook.facts.database()),
         new PipeSelection(
             scope.selection().patterns(), scope.selection().times().intersect(unexpired)),
-        outlook.image.quarantine().of(outlook.wanted.pipeNumber()).stream()
-            .filter(QuarantinedSeries::held)
+        outlook
+            .image
+            .quarantine()
+            .of(outlook.wanted.pipeNumber())
+            .held()
             .map(series -> series.key().path())
             .sorted()
             .toList(),

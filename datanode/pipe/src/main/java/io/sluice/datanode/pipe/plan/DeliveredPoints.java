@@ -21,8 +21,9 @@ import java.util.stream.IntStream;
  * The points of a region that a receiver has and that no pipe still needs (ADR 103).
  *
  * @param upTo they are in the files up to this log index
+ * @param kept the set that {@code points} has
  */
-public record DeliveredPoints(long upTo, FreeablePoints points) {
+public record DeliveredPoints(long upTo, FreeablePoints points, KeptSeries kept) {
   /**
    * A pipe that selects the region's database.
    *
@@ -58,8 +59,7 @@ public record DeliveredPoints(long upTo, FreeablePoints points) {
         || pipes.stream().anyMatch(pipe -> owesHistory(pipe, image, database))) {
       return Optional.empty();
     }
-    Set<SeriesKey> kept = new HashSet<>();
-    pipes.forEach(pipe -> kept.addAll(image.quarantine().held(pipe.number)));
+    Set<SeriesKey> received = new HashSet<>();
     // A pipe passes the receiver's own points without sending them, and the receiver may free them
     // too.
     image.files().stream()
@@ -69,7 +69,10 @@ public record DeliveredPoints(long upTo, FreeablePoints points) {
                     .flatMap(pipe -> pipe.receiver.stream())
                     .anyMatch(file.route()::passes))
         .filter(file -> cameThroughAPipe(file, image))
-        .forEach(file -> kept.addAll(seriesOf.apply(file)));
+        .forEach(file -> received.addAll(seriesOf.apply(file)));
+    var kept =
+        new KeptSeries(
+            received, pipes.stream().map(pipe -> image.quarantine().of(pipe.number)).toList());
     List<Pipe> widest = widest(freeing, database);
     var selection =
         new PipeSelection(
@@ -82,7 +85,7 @@ public record DeliveredPoints(long upTo, FreeablePoints points) {
                 selection.includesDatabase(database) ? PipeSelection.ALL : selection, kept)
             .within(selection.times());
     long upTo = pipes.stream().mapToLong(Pipe::position).min().orElseThrow();
-    return Optional.of(new DeliveredPoints(upTo, points));
+    return Optional.of(new DeliveredPoints(upTo, points, kept));
   }
 
   /**

@@ -2,17 +2,17 @@ package io.sluice.datanode.pipe.plan;
 
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesKey;
-import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.defer.Deferral;
 import io.sluice.storage.region.defer.Deferrals;
 import io.sluice.storage.region.defer.PriorityClass;
+import io.sluice.storage.region.image.OmittedSeries;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.sync.sender.port.Wanted;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -26,7 +26,7 @@ final class Outlook {
   final Deferrals deferrals;
   final SelectionHistory selections;
 
-  private final List<QuarantinedSeries> quarantined;
+  private final OmittedSeries quarantined;
 
   Outlook(RegionFacts facts, long position, Wanted wanted) {
     this.facts = facts;
@@ -39,7 +39,7 @@ final class Outlook {
             wanted.scope(),
             image.quarantine().selectionSteps(wanted.pipeNumber()),
             facts.database());
-    this.quarantined = List.copyOf(image.quarantine().of(wanted.pipeNumber()));
+    this.quarantined = image.quarantine().of(wanted.pipeNumber());
   }
 
   /**
@@ -81,12 +81,12 @@ final class Outlook {
     return filter.withoutQuarantined(quarantined, end);
   }
 
-  /** Returns the series that RETRY PIPE has released at an index. */
-  Set<SeriesKey> rejoining(long index) {
-    return quarantined.stream()
-        .filter(series -> series.rejoinIndex() == index)
-        .map(QuarantinedSeries::key)
-        .collect(Collectors.toSet());
+  /** Returns a test for the series that were released at an index, if there are any. */
+  Optional<Predicate<SeriesKey>> rejoining(long index) {
+    return quarantined.releases().containsKey(index)
+        ? Optional.of(
+            key -> quarantined.find(key).filter(one -> one.rejoinIndex() == index).isPresent())
+        : Optional.empty();
   }
 
   /**

@@ -3,7 +3,6 @@ package io.sluice.datanode.pipe.plan;
 import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.DroppedPipe;
 import io.sluice.storage.region.PassedRange;
-import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.Removals;
 import io.sluice.storage.region.defer.Gap;
 import io.sluice.storage.region.entry.LogEntry;
@@ -32,8 +31,10 @@ public final class PassedRanges {
             .filter(gap -> !gap.history())
             .flatMap(gap -> of(gap, image));
     Stream<PassedRange> quarantined =
-        image.quarantine().of(pipe).stream()
-            .filter(QuarantinedSeries::held)
+        image
+            .quarantine()
+            .of(pipe)
+            .held()
             .map(series -> series.sinceIndex() - 1)
             .min(Long::compare)
             .map(after -> new PassedRange(after, image.index(), PassedRange.UNSENT))

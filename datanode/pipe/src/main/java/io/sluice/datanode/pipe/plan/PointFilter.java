@@ -4,12 +4,9 @@ import io.sluice.common.path.PatternSet;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesKey;
-import io.sluice.storage.region.QuarantinedSeries;
-import java.util.List;
+import io.sluice.storage.region.image.OmittedSeries;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * The points of one region that a changeset may contain.
@@ -50,12 +47,9 @@ public record PointFilter(TimeRange times, Optional<Predicate<SeriesKey>> series
   }
 
   /** Returns this filter without the series that are quarantined for the range with this end. */
-  PointFilter withoutQuarantined(List<QuarantinedSeries> held, long end) {
-    Set<SeriesKey> without =
-        held.stream()
-            .filter(one -> one.leftOutOf(end))
-            .map(QuarantinedSeries::key)
-            .collect(Collectors.toSet());
-    return without.isEmpty() ? this : only(key -> !without.contains(key));
+  PointFilter withoutQuarantined(OmittedSeries omitted, long end) {
+    return omitted.omitsFrom(end)
+        ? only(key -> omitted.find(key).filter(one -> one.leftOutOf(end)).isEmpty())
+        : this;
   }
 }

@@ -186,11 +186,10 @@ final class StepRules {
     boolean overwrites = stepIndex == index || stepIndex > wanted.lostAfter();
     // The receiver may have lost or overwritten its own points, so these two send them too.
     PointFilter selected = outlook.unquarantined(outlook.selections.filterAt(stepIndex), index);
-    Set<SeriesKey> released = outlook.rejoining(stepIndex);
-    if (!released.isEmpty()) {
+    Optional<Predicate<SeriesKey>> released = outlook.rejoining(stepIndex);
+    if (released.isPresent()) {
       return Optional.of(
-          new Plan.History(
-              selected.only(released::contains), List.of(), route -> true, overwrites));
+          new Plan.History(selected.only(released.get()), List.of(), route -> true, overwrites));
     }
     return outlook.image.quarantine().resends(wanted.pipeNumber()).stream()
         .filter(resend -> resend.index() == stepIndex && !resend.parts().isEmpty())

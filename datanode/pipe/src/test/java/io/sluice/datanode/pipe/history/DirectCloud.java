@@ -1,6 +1,7 @@
 package io.sluice.datanode.pipe.history;
 
 import io.sluice.common.config.HostPort;
+import io.sluice.common.sync.SeriesRoom;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.datanode.pipe.incoming.DeletionPart;
@@ -11,6 +12,8 @@ import io.sluice.datanode.pipe.incoming.TsFilePart;
 import io.sluice.datanode.pipe.incoming.TypeChangePart;
 import io.sluice.datanode.pipe.outgoing.DeletionChangeset;
 import io.sluice.datanode.pipe.outgoing.TypeChangeset;
+import io.sluice.datanode.request.LedRegion;
+import io.sluice.datanode.request.SeriesNamesRequest;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.storage.region.TypeChange;
 import io.sluice.storage.tsfile.cut.TsFileCutter;
@@ -24,6 +27,7 @@ import io.sluice.sync.receiver.port.TargetDigests;
 import io.sluice.sync.receiver.port.TargetHistory;
 import io.sluice.sync.receiver.port.TargetProperties;
 import io.sluice.sync.receiver.port.TargetRegion;
+import io.sluice.sync.receiver.port.TargetRoom;
 import io.sluice.sync.receiver.port.TargetUploads;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,6 +35,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -73,6 +78,25 @@ record DirectCloud(UUID clusterId, Function<String, DirectRegion> regions)
   public List<ChangesetPart> splitRows(
       List<SeriesPoints> columns, String database, Predicate<UUID> wanted) {
     return List.of(new StreamedPart(access(database), columns, Runnable::run));
+  }
+
+  @Override
+  public TargetRoom room(String database) {
+    DirectRegion region = regions.apply(database);
+    return new TargetRoom() {
+      @Override
+      public void forEachDevice(String path, Consumer<DeviceSeries> visitor) {
+        new SeriesNamesRequest(path, "")
+            .answer(new LedRegion(region, region.reader, null))
+            .forEach((device, names) -> visitor.accept(new DeviceSeries(device, names)));
+      }
+
+      @Override
+      public SeriesRoom leftFor(UUID sender) {
+        return new SeriesRoom(
+            Long.MAX_VALUE, region.seriesMax - region.seriesCount(), Long.MAX_VALUE);
+      }
+    };
   }
 
   @Override

@@ -38,7 +38,11 @@ final class DirectPipe {
   private final Path folder;
   private final StagingArea staging;
   private final Source source;
+  private RegionSource region;
   private long sessions;
+
+  /** The number of changesets that the cloud has rejected for their new series. */
+  int rejections;
 
   /** The pipe as the edge's ConfigNode has it. */
   record Definition(PipeId id, PipeScope scope, boolean deletions) {}
@@ -49,6 +53,12 @@ final class DirectPipe {
     this.folder = folder;
     this.staging = StagingArea.open(folder.resolve("staging"), 1 << 30);
     this.source = new Source(edge.id(), edge.id());
+    this.region = edge.source(folder);
+  }
+
+  /** Forgets what the edge's leader keeps in memory. */
+  void changeLeader() {
+    region = edge.source(folder);
   }
 
   Definition create(long number, boolean deletions) {
@@ -76,11 +86,37 @@ final class DirectPipe {
 
   /** Sends everything, or only passes the backlog and leaves it as a gap. Returns the position. */
   long send(Definition pipe, boolean leavesGap) throws IOException {
+    changeLeader();
+    return resume(pipe, leavesGap);
+  }
+
+  /** Does the same at the leader of the previous call. */
+  long resume(Definition pipe, boolean leavesGap) throws IOException {
+    for (boolean defers = leavesGap; ; defers = false) {
+      try (DirectSession session = connect()) {
+        var feed = new Feed(pipe, session);
+        feed.shakeHands();
+        feed.run(defers, leavesGap);
+        if (session.limit().isEmpty()) {
+          return feed.position;
+        }
+        rejections++;
+        assertThat(
+                region.awaitRoom(
+                    pipe.id().number(), pipe.scope(), cloud.clusterId(), session.limit().get()))
+            .as("series that a rejection adds")
+            .isPositive();
+      }
+    }
+  }
+
+  /** Asks the cloud for its room, and releases the series that fit. */
+  void admitWaiting(Definition pipe) throws IOException {
     try (DirectSession session = connect()) {
       var feed = new Feed(pipe, session);
       feed.shakeHands();
-      feed.run(leavesGap);
-      return feed.position;
+      var answer = (Frame.Room) session.send(new Frame.RoomWanted()).get(0);
+      region.admitWaiting(pipe.id().number(), pipe.scope(), feed.position, answer.room());
     }
   }
 
@@ -91,7 +127,6 @@ final class DirectPipe {
   private final class Feed {
     private final Definition pipe;
     private final DirectSession session;
-    private final RegionSource region = edge.source(folder);
     private final SessionNotes notes = new SessionNotes();
     private Frame.RowsAccepted accepted;
     private RowStream rows;
@@ -136,9 +171,9 @@ final class DirectPipe {
       deliveredTo = Math.max(deliveredTo, position);
     }
 
-    void run(boolean leavesGap) throws IOException {
+    void run(boolean defers, boolean leavesGap) throws IOException {
       long number = pipe.id().number();
-      if (leavesGap) {
+      if (defers) {
         edge.apply(
             new LogEntry.ChangeDeferrals(
                 number,
@@ -162,6 +197,9 @@ final class DirectPipe {
         notes.opened(next, new Linger(0), 0);
         if (next.isPresent()) {
           send(next.get());
+          if (session.limit().isPresent()) {
+            return;
+          }
         } else if (position < region.lastDataIndex()) {
           region.sealSoon();
         } else {

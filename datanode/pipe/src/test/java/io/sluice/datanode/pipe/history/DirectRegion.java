@@ -5,6 +5,7 @@ import io.sluice.common.file.DurableFiles;
 import io.sluice.common.file.FlippedBit;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.RegionInfo;
+import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.time.TimePrecision;
@@ -30,6 +31,7 @@ import io.sluice.storage.region.WriteId;
 import io.sluice.storage.region.compact.FreedRanges;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.RegionImage;
+import io.sluice.storage.region.image.SchemaGrowth;
 import io.sluice.storage.region.manifest.ManifestIdentity;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.region.store.MemoryBudget;
@@ -75,6 +77,9 @@ final class DirectRegion implements LocalRegion {
 
   /** Whether it refuses changesets, as with a full disk. */
   boolean full;
+
+  /** The number of series above which it refuses changesets with new ones. */
+  int seriesMax = Integer.MAX_VALUE;
 
   private final Path home;
   private final UUID clusterId;
@@ -202,6 +207,10 @@ final class DirectRegion implements LocalRegion {
         TimePrecision.MILLISECOND);
   }
 
+  int seriesCount() {
+    return image().schema().values().stream().mapToInt(device -> device.specs().size()).sum();
+  }
+
   ApplyResult apply(LogEntry entry) {
     try {
       log.add(entry);
@@ -222,7 +231,11 @@ final class DirectRegion implements LocalRegion {
 
   @Override
   public CompletableFuture<ApplyResult> propose(LogEntry entry, WriteId write) {
-    return CompletableFuture.completedFuture(apply(entry));
+    int added = entry instanceof LogEntry.LoadPoints ? SchemaGrowth.of(image(), entry).series() : 0;
+    return CompletableFuture.completedFuture(
+        added > 0 && added > seriesMax - seriesCount()
+            ? new ApplyResult.Unavailable(StatusCode.SERIES_LIMIT, "The quota is reached.")
+            : apply(entry));
   }
 
   @Override

@@ -36,7 +36,7 @@ import org.apache.tsfile.enums.TSDataType;
  * production rules choose. After each order, every point has its latest value at the edge, or is
  * gone there and has that value at the cloud.
  */
-final class FreeingHistory implements AutoCloseable {
+final class FreeingHistory implements EventHistory<FreeingHistory.Event> {
   private static final long NOW = 1_000_000;
   private static final List<SeriesKey> SERIES =
       IntStream.range(0, 4)
@@ -93,7 +93,8 @@ final class FreeingHistory implements AutoCloseable {
     return choices.get(random.nextInt(choices.size()));
   }
 
-  void happen(Event event) throws IOException, StatusException {
+  @Override
+  public void happen(Event event) throws IOException, StatusException {
     switch (event) {
       case WRITE -> write();
       case SEAL -> edge.seal();
@@ -191,7 +192,8 @@ final class FreeingHistory implements AutoCloseable {
   }
 
   /** Delivers everything. Only files that mostly have future points may then remain. */
-  void finish() throws IOException, StatusException {
+  @Override
+  public void finish() throws IOException, StatusException {
     select(PipeSelection.ALL);
     for (Event event : List.of(Event.RETRY, Event.SEAL, Event.DELIVER)) {
       happen(event);

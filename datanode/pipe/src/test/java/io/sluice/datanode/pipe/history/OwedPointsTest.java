@@ -82,7 +82,7 @@ class OwedPointsTest extends SiteCases {
     pipe.select("root.**");
     site.loop.run(MINUTE);
     RegionImage image = edge().image();
-    assertThat(image.quarantine().held(1)).hasSize(1);
+    assertThat(image.quarantine().of(1).held()).hasSize(1);
 
     Shipped at = pipe.shipped(edge());
     var floor = PipeFloor.of(image, 1, at.position(), at.begunTo(), true, Set.of());

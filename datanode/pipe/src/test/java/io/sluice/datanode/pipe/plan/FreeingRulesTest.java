@@ -45,7 +45,8 @@ class FreeingRulesTest {
             files(times),
             NEVER,
             new FreeablePoints(PipeSelection.ALL, Set.of()),
-            file -> new FreeableShare(file.times(), file.lengthBytes(), true)),
+            file -> new FreeableShare(file.times(), file.lengthBytes(), true),
+            file -> List.of()),
         backedUpTo);
   }
 

@@ -26,6 +26,13 @@ export function remedyFor(affected, problem) {
         { sql: `RETRY PIPE ${pipe} QUARANTINE` },
       ],
     },
+    SERIES_WAITING: {
+      title: "The receiver has no room for new series",
+      statements: [
+        { sql: `SHOW PIPE ${pipe} QUARANTINE` },
+        { sql: "SHOW SPACE QUOTA", place: RECEIVER },
+      ],
+    },
     DATABASE: {
       title: "The receiver cannot create a database",
       statements: [{ sql: "SHOW DATABASES", place: RECEIVER }],

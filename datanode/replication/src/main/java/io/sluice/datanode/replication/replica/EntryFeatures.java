@@ -41,7 +41,9 @@ public final class EntryFeatures {
           Map.entry(LogEntry.Received.class, Feature.RECEIVER_EDITS),
           Map.entry(LogEntry.TrackSource.class, Feature.RECEIVER_EDITS),
           Map.entry(LogEntry.ChangeDeferrals.class, Feature.DEFERRED_BACKLOGS),
-          Map.entry(LogEntry.RecordRemovals.class, Feature.REMOVAL_RECORDS));
+          Map.entry(LogEntry.RecordRemovals.class, Feature.REMOVAL_RECORDS),
+          Map.entry(LogEntry.AwaitRoom.class, Feature.WAITING_SERIES),
+          Map.entry(LogEntry.AdmitSeries.class, Feature.WAITING_SERIES));
 
   private EntryFeatures() {}
 

@@ -126,7 +126,7 @@ public final class Proposals {
       }
       return aliases.append(entry, allowed -> proposeAllowed(allowed, terms));
     } catch (StatusException e) {
-      // A pipe keeps an Unavailable changeset and retries it until there is room for its series.
+      // A pipe keeps an Unavailable changeset, and retries it whole or without its new series.
       boolean waits = e.code() == StatusCode.SERIES_LIMIT && entry instanceof LogEntry.LoadPoints;
       return CompletableFuture.completedFuture(
           waits
@@ -159,7 +159,7 @@ public final class Proposals {
       growth.checkPaths();
     }
     quotas.get().checkGrowth(database(), growth);
-    schema.reserve(growth, log.others());
+    schema.reserve(entry, growth, log.others());
     try {
       return proposeAdmitted(entry, terms)
           .whenComplete((result, failure) -> schema.release(growth));
@@ -217,6 +217,10 @@ public final class Proposals {
     } catch (ExecutionException e) {
       throw new IllegalStateException("a log's answer is never exceptional", e);
     }
+  }
+
+  long schemaBytesFreeFor(UUID sender) {
+    return schema.bytesFreeFor(sender, log.others());
   }
 
   private String database() {

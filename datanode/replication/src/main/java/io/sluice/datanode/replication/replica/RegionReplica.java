@@ -276,6 +276,11 @@ public final class RegionReplica implements LocalRegion {
     return propose(load, write, OptionalLong.of(readIndex));
   }
 
+  @Override
+  public long schemaBytesFreeFor(UUID sender) {
+    return proposals.schemaBytesFreeFor(sender);
+  }
+
   private CompletableFuture<ApplyResult> propose(
       LogEntry entry, WriteId write, OptionalLong readIndex) {
     return serves && !left
