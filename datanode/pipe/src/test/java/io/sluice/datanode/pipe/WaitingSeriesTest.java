@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
 
 /** A cloud with two regions and little schema memory receives more series than it can hold. */
 @Tag("pipes")
-@Tag("essential")
 class WaitingSeriesTest extends ConnectedClusters {
   private static final long LIMIT_BYTES = 60_000;
 
