@@ -16,9 +16,14 @@ public record QuarantinedSeries(
   /** The reason of a series that has no conflict, but for which the receiver had no room. */
   public static final String NO_ROOM = "";
 
+  /** Returns whether it was omitted for a conflict, and not for lack of room. */
+  public boolean conflicted() {
+    return !reason.equals(NO_ROOM);
+  }
+
   /** Returns whether the pipe releases it automatically when the receiver has room. */
   public boolean waits() {
-    return held() && reason.equals(NO_ROOM);
+    return held() && !conflicted();
   }
 
   /** Whether it is still left out, since nobody has released it. */

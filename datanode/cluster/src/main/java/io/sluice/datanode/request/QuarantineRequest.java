@@ -42,7 +42,7 @@ public record QuarantineRequest(long pipeNumber) implements RegionRequest<List<Q
   }
 
   private static List<QuarantinedSeries> listed(OmittedSeries omitted) {
-    Predicate<QuarantinedSeries> conflict = one -> !one.reason().equals(QuarantinedSeries.NO_ROOM);
+    Predicate<QuarantinedSeries> conflict = QuarantinedSeries::conflicted;
     long lastRelease = omitted.releases().isEmpty() ? -1 : omitted.releases().lastKey();
     return Stream.of(
             omitted.all().filter(conflict),

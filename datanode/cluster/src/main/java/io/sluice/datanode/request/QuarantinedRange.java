@@ -21,8 +21,8 @@ import org.apache.tsfile.read.common.block.TsBlock;
 /**
  * A series that a pipe has quarantined, with the times of its unsent points.
  *
- * @param times first and last time stamp of what is quarantined; null when no point of it is left,
- *     and for a series without a conflict
+ * @param times the first and the last timestamp of these points. Null if there are none, or if the
+ *     series had no conflict.
  */
 public record QuarantinedRange(QuarantinedSeries series, TimeRange times) {
   /** Replaces the index of the release for files that were removed. */
@@ -65,10 +65,7 @@ public record QuarantinedRange(QuarantinedSeries series, TimeRange times) {
       throws StatusException {
     List<QuarantinedRange> parts = new ArrayList<>(held.size());
     for (QuarantinedSeries one : held) {
-      Optional<SeriesInfo> info =
-          one.reason().equals(QuarantinedSeries.NO_ROOM)
-              ? Optional.empty()
-              : view.series(one.key());
+      Optional<SeriesInfo> info = one.conflicted() ? view.series(one.key()) : Optional.empty();
       parts.add(
           new QuarantinedRange(one, info.isEmpty() ? null : times(one, info.get(), view, reader)));
     }

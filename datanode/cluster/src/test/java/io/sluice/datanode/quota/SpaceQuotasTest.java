@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.apache.tsfile.enums.TSDataType;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +44,16 @@ class SpaceQuotasTest {
   private final List<SpaceQuotas> quotas = new ArrayList<>();
   private InProcessCluster<RegionNode> cluster;
 
+  @BeforeEach
+  void start(@TempDir Path directory) throws Exception {
+    cluster = InProcessCluster.start(directory, 2, RegionNode.factory(HostNode.small(1 << 20)));
+    for (RegionNode node : cluster.nodes) {
+      SpaceQuotas own = new SpaceQuotas(node.clusterRegions);
+      quotas.add(own);
+      node.host.limitSpaceTo(own);
+    }
+  }
+
   @AfterEach
   void stop() {
     quotas.forEach(SpaceQuotas::close);
@@ -50,13 +61,7 @@ class SpaceQuotasTest {
   }
 
   @Test
-  void limitsApplyToTheSumOfAllRegions(@TempDir Path directory) throws Exception {
-    cluster = InProcessCluster.start(directory, 2, RegionNode.factory(HostNode.small(1 << 20)));
-    for (RegionNode node : cluster.nodes) {
-      SpaceQuotas own = new SpaceQuotas(node.clusterRegions);
-      quotas.add(own);
-      node.host.limitSpaceTo(own);
-    }
+  void limitsApplyToTheSumOfAllRegions() throws Exception {
     for (int i = 0; i < DEVICES; i++) {
       assertApplied(write("root.a.d" + i, "s"));
     }
@@ -104,13 +109,7 @@ class SpaceQuotasTest {
   }
 
   @Test
-  void aQuotaAboveDatabasesLimitsThemTogether(@TempDir Path directory) throws Exception {
-    cluster = InProcessCluster.start(directory, 2, RegionNode.factory(HostNode.small(1 << 20)));
-    for (RegionNode node : cluster.nodes) {
-      SpaceQuotas own = new SpaceQuotas(node.clusterRegions);
-      quotas.add(own);
-      node.host.limitSpaceTo(own);
-    }
+  void aQuotaAboveDatabasesLimitsThemTogether() throws Exception {
     for (String database : List.of("root.a.plant", "root.a.summary", "root.ab.plant")) {
       cluster.configNode.createDatabase(new CreateDatabaseReq(database, true));
       cluster.refresh();

@@ -23,10 +23,7 @@ final class QuarantineRules {
     int conflicts = before.conflictCount();
     for (SeriesConflict conflict : hold.series()) {
       var key = new SeriesKey(conflict.device(), conflict.measurement());
-      if (before
-          .find(key)
-          .filter(one -> !one.reason().equals(QuarantinedSeries.NO_ROOM))
-          .isEmpty()) {
+      if (before.find(key).filter(QuarantinedSeries::conflicted).isEmpty()) {
         conflicts++;
       }
       String reason = conflict.reason().isEmpty() ? "rejected" : conflict.reason();

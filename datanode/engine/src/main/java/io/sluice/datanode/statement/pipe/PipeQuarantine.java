@@ -12,7 +12,6 @@ import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.storage.region.ApplyResult;
-import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.entry.LogEntry;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -83,9 +82,9 @@ final class PipeQuarantine {
       part.series().sinceIndex(),
       points && part.times().first() > Long.MIN_VALUE ? base.shown(part.times().first()) : null,
       points ? base.shown(part.times().last()) : null,
-      part.series().reason().equals(QuarantinedSeries.NO_ROOM)
-          ? "the receiver had no room for a new series"
-          : part.series().reason()
+      part.series().conflicted()
+          ? part.series().reason()
+          : "the receiver had no room for a new series"
     };
   }
 

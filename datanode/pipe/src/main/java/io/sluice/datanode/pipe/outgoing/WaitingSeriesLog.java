@@ -58,28 +58,29 @@ final class WaitingSeriesLog {
   int rejected(long pipeNumber, PipeScope scope, UUID receiver, Frame.SeriesLimit limit)
       throws IOException {
     RegionImage image = region.image();
-    RoomRules rules = rules(pipeNumber, scope);
+    var rules = new RoomRules(image, region.database(), pipeNumber, scope);
+    KnownSeries known = limit.known();
     long since = rules.sinceIndex(limit.end() - 1);
-    Batch batch = new Batch(pipeNumber, scope, limit.known(), since);
+    int added = awaitLacking(pipeNumber, scope, known, since, rules.releasedFrom(since));
     try (RegionView view = region.view()) {
-      batch.add(rules.releasedFrom(since));
       for (SealedFile file : view.files()) {
         if (rules.isUnsent(file, since, receiver)) {
-          batch.add(seriesOf(file));
+          added += awaitLacking(pipeNumber, scope, known, since, seriesOf(file));
         }
       }
       for (RegionView.Memory rows : view.memory()) {
         if (!rows.route().passes(receiver)) {
-          batch.add(rules.all().filter(key -> hasPoints(rows, key, since)));
+          Stream<SeriesKey> unsent = rules.all().filter(key -> hasPoints(rows, key, since));
+          added += awaitLacking(pipeNumber, scope, known, since, unsent);
         }
       }
     }
-    if (batch.added == 0) {
+    if (added == 0) {
       // The changeset has other points, such as those that return to a restored receiver.
-      batch.add(rules.all());
+      added = awaitLacking(pipeNumber, scope, known, since, rules.all());
     }
-    rejections.put(pipeNumber, new Rejection(limit.known(), image.schema()));
-    return batch.added;
+    rejections.put(pipeNumber, new Rejection(known, image.schema()));
+    return added;
   }
 
   private Stream<SeriesKey> seriesOf(SealedFile file) {
@@ -96,27 +97,12 @@ final class WaitingSeriesLog {
     return points != null && points.count() > 0;
   }
 
-  /** Makes the series of one rejection wait. */
-  private final class Batch {
-    private final long pipeNumber;
-    private final PipeScope scope;
-    private final KnownSeries known;
-    private final long sinceIndex;
-    private int added;
-
-    Batch(long pipeNumber, PipeScope scope, KnownSeries known, long sinceIndex) {
-      this.pipeNumber = pipeNumber;
-      this.scope = scope;
-      this.known = known;
-      this.sinceIndex = sinceIndex;
-    }
-
-    void add(Stream<SeriesKey> unsent) throws IOException {
-      RoomRules rules = rules(pipeNumber, scope);
-      added +=
-          await(
-              pipeNumber, sinceIndex, unsent.filter(key -> rules.mustWait(key, known, sinceIndex)));
-    }
+  /** Reads the image again, so that a series of several files is logged once. */
+  private int awaitLacking(
+      long pipeNumber, PipeScope scope, KnownSeries known, long since, Stream<SeriesKey> unsent)
+      throws IOException {
+    RoomRules rules = rules(pipeNumber, scope);
+    return await(pipeNumber, since, unsent.filter(key -> rules.mustWait(key, known, since)));
   }
 
   /** Adds new series to those that wait, before the changeset after a position is planned. */
