@@ -23,11 +23,18 @@ public final class Quality {
 
   private Quality() {}
 
-  /** Returns the measurement that has the qualities of another. Both keep their backquotes. */
+  /**
+   * Returns the measurement that has the qualities of another. A number needs backquotes, but the
+   * name of its qualities has none.
+   */
   public static String measurementOf(String measurement) {
-    return measurement.endsWith("`")
-        ? measurement.substring(0, measurement.length() - 1) + SUFFIX + "`"
-        : measurement + SUFFIX;
+    if (!measurement.endsWith("`")) {
+      return measurement + SUFFIX;
+    }
+    String name = PathPattern.nameOf(measurement) + SUFFIX;
+    return PathPattern.plain(name)
+        ? name
+        : measurement.substring(0, measurement.length() - 1) + SUFFIX + "`";
   }
 
   /** Reverses {@link #measurementOf}. Returns an empty text for any other measurement. */
@@ -35,9 +42,11 @@ public final class Quality {
     if (measurement.endsWith(SUFFIX + "`")) {
       return measurement.substring(0, measurement.length() - SUFFIX.length() - 1) + "`";
     }
-    return measurement.endsWith(SUFFIX)
-        ? measurement.substring(0, measurement.length() - SUFFIX.length())
-        : "";
+    String name =
+        measurement.endsWith(SUFFIX)
+            ? measurement.substring(0, measurement.length() - SUFFIX.length())
+            : "";
+    return name.isEmpty() || PathPattern.plain(name) ? name : "`" + name + "`";
   }
 
   /** Returns whether a measurement is one of these series. */

@@ -96,7 +96,9 @@ async function explain({ series: { path }, trend }, gap, hold, signal) {
     return "Zoom in to see when and why.";
   }
   const nodes = splitPath(path);
-  const quality = path.endsWith("`") ? `${path.slice(0, -1)}@quality\`` : `${path}@quality`;
+  // A number needs backquotes, but the name of its qualities has none.
+  const bare = path.replace(/\.`(\d+)`$/, ".$1");
+  const quality = bare.endsWith("`") ? `${bare.slice(0, -1)}@quality\`` : `${bare}@quality`;
   const above = (/** @type {string} */ name) =>
     nodes.slice(2).map((_node, i) => [...nodes.slice(0, -1 - i), name].join("."));
   /** @type {(paths: string[], untilMs?: number) => Promise<import("./catalog.js").LastPoint[]>} */
