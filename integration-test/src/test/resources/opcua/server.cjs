@@ -15,10 +15,11 @@ async function main() {
     hostname: "127.0.0.1",
     port: Number(port),
     allowAnonymous: false,
+    serverCapabilities: flags.includes("three-items") ? { maxMonitoredItems: 3 } : {},
     securityModes: [ua.MessageSecurityMode.SignAndEncrypt],
     serverCertificateManager: certificates("pki"),
     userCertificateManager: certificates("users"),
-    userManager: { isValidUser: (user, password) => user === "reader" && password === "secret" },
+    userManager: { isValidUser: (user, password) => ["reader", "fitter"].includes(user) && password === "secret" },
   });
   await server.initialize();
   const space = server.engine.addressSpace;
@@ -31,10 +32,11 @@ async function main() {
 
   function set(name, dataType, value, status = "Good", time = new Date()) {
     if (!variables.has(name)) {
-      const options = { componentOf: press, browseName: name, nodeId: `s=${name}`, dataType };
+      const options = { componentOf: press, browseName: name, nodeId: `s=${name}`, dataType, valueRank: Array.isArray(value) ? 1 : -1 };
       variables.set(name, program.addVariable(options));
     }
-    variables.get(name).setValueFromSource({ dataType, value }, ua.StatusCodes[status], time);
+    const arrayType = Array.isArray(value) ? "Array" : "Scalar";
+    variables.get(name).setValueFromSource({ dataType, value, arrayType }, ua.StatusCodes[status], time);
   }
 
   variables.set(
@@ -49,7 +51,19 @@ async function main() {
   );
   set("Oil temperature", "Double", 41.5, "Good", new Date("2020-01-01"));
   set("Recipe", "String", "lid");
-  program.addVariable({ componentOf: press, browseName: "Curve", dataType: "Double", valueRank: 1 });
+  program.addVariable({ componentOf: press, browseName: "Curve", dataType: "Double", valueRank: 1, arrayDimensions: [1000] });
+
+  if (flags.includes("dead-oven")) {
+    const oven = program.addObject({ organizedBy: space.rootFolder.objects, browseName: "Oven" });
+    const browse = server._on_BrowseRequest;
+    server._on_BrowseRequest = (message, channel) => {
+      if (!message.request.nodesToBrowse.some((one) => ua.sameNodeId(one.nodeId, oven.nodeId))) {
+        return browse.call(server, message, channel);
+      }
+      const responseHeader = { serviceResult: ua.StatusCodes.BadNoCommunication };
+      return channel.send_response("MSG", new ua.ServiceFault({ responseHeader }), message);
+    };
+  }
 
   const log = `${directory}/counter.log`;
   let counter = fs.readFileSync(log, "utf8").split("\n").length;

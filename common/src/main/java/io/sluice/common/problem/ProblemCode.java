@@ -328,13 +328,13 @@ public enum ProblemCode {
       Severity.WARNING,
       InCause.LABELLED,
       0,
-      "Run SHOW COLLECTORS at the edge, or INSPECT SENDERS name COLLECTORS. If gaps recur, let the server grant longer queues."),
+      "Run SHOW COLLECTORS at the edge, or INSPECT SENDERS name COLLECTORS. If gaps recur, raise sampling, or let the server grant longer queues."),
   COLLECTOR_LAG(
       Origin.NODE,
       Severity.WARNING,
       InCause.LABELLED,
       120,
-      "Select fewer variables, or raise sampling."),
+      "For old source timestamps, follow the text. Otherwise select fewer variables, or raise sampling."),
   COLLECTOR_VARIABLES(
       Origin.NODE,
       Severity.WARNING,

@@ -3,10 +3,11 @@ package io.sluice.opcua;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.eclipse.milo.opcua.stack.core.types.builtin.unsigned.Unsigned.uint;
 
+import io.sluice.datanode.collector.config.ServerAccess;
+import io.sluice.datanode.collector.core.Ticks;
 import io.sluice.datanode.collector.port.ServerException;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
-import java.util.Base64;
 import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.milo.opcua.sdk.client.identity.AnonymousProvider;
@@ -47,25 +48,23 @@ final class Login {
   private final EndpointDescription endpoint;
   private final String fingerprint;
   private final Optional<ApplicationCertificate> own;
-  private final String user;
+  private final ServerAccess access;
   private final String password;
 
   /** Keeps a ticket from being shown to another server, or on a channel without encryption. */
   private final String scope;
 
-  /**
-   * {@code own} is empty for an endpoint without security, and {@code user} for an anonymous login.
-   */
+  /** {@code own} is empty for an endpoint without security. */
   Login(
       EndpointDescription endpoint,
       String fingerprint,
       Optional<ApplicationCertificate> own,
-      String user,
+      ServerAccess access,
       String password) {
     this.endpoint = endpoint;
     this.fingerprint = fingerprint;
     this.own = own;
-    this.user = user;
+    this.access = access;
     this.password = password;
     this.scope =
         UUID.nameUUIDFromBytes(
@@ -74,25 +73,28 @@ final class Login {
                         endpoint.getEndpointUrl(),
                         endpoint.getSecurityPolicyUri(),
                         fingerprint,
-                        user)
+                        access.user())
                     .getBytes(UTF_8))
             .toString();
   }
 
-  MiloSession open(String ticket) throws ServerException {
-    String[] parts = ticket.split(" ", 3);
+  String scope() {
+    return scope;
+  }
+
+  /** Continues a session of this login, if the server still has it. */
+  Optional<MiloSession> resume(Ticket ticket) throws ServerException {
     // A broken link must not cost the session, but some servers refuse by closing the connection.
-    for (int attempt = 0; attempt < RESUME_ATTEMPTS && parts[0].equals(scope); attempt++) {
+    for (int attempt = 0; attempt < RESUME_ATTEMPTS && ticket.scope().equals(scope); attempt++) {
       Connection connection = Connection.open(endpoint, own);
       try {
-        return new MiloSession(
-            connection,
-            activate(
+        return Optional.of(
+            new MiloSession(
                 connection,
-                NodeId.parse(parts[2]),
-                ByteString.of(Base64.getDecoder().decode(parts[1]))),
-            /* resumed= */ true,
-            fingerprint);
+                activate(connection, ticket.token(), ticket.nonce()),
+                /* resumed= */ true,
+                0,
+                fingerprint));
       } catch (ServerException | RuntimeException e) {
         connection.close();
         LOG.debug("Cannot resume the session", e);
@@ -101,10 +103,10 @@ final class Login {
         }
       }
     }
-    return create();
+    return Optional.empty();
   }
 
-  private MiloSession create() throws ServerException {
+  MiloSession create() throws ServerException {
     Connection connection = Connection.open(endpoint, own);
     try {
       ByteString nonce = NonceUtil.generateNonce(NonceUtil.MINIMUM_NONCE_LENGTH);
@@ -145,6 +147,7 @@ final class Login {
           connection,
           activate(connection, session.getAuthenticationToken(), session.getServerNonce()),
           /* resumed= */ false,
+          (long) (session.getRevisedSessionTimeout() * Ticks.MS),
           fingerprint);
     } catch (ServerException | UaException | GeneralSecurityException | RuntimeException e) {
       // A PLC allows few sessions.
@@ -162,19 +165,15 @@ final class Login {
         connection
             .call(activation(connection, nonce), ActivateSessionResponse.class)
             .getServerNonce();
-    return scope
-        + " "
-        + Base64.getEncoder().encodeToString(next.bytesOrEmpty())
-        + " "
-        + token.toParseableString();
+    return new Ticket(scope, Optional.of(access), next, token).text();
   }
 
   private ActivateSessionRequest activation(Connection connection, ByteString nonce)
       throws ServerException {
     IdentityProvider provider =
-        user.isEmpty()
+        access.user().isEmpty()
             ? new AnonymousProvider()
-            : new UsernameProvider(user, password, connection.getCertificateValidator());
+            : new UsernameProvider(access.user(), password, connection.getCertificateValidator());
     try {
       SignedIdentityToken identity = provider.getIdentityToken(endpoint, nonce);
       return new ActivateSessionRequest(

@@ -10,19 +10,21 @@ import io.sluice.datanode.collector.port.AddressSpace;
 import io.sluice.datanode.collector.port.ServerException;
 import io.sluice.datanode.collector.port.ServerSession;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.tsfile.enums.TSDataType;
 import org.eclipse.milo.opcua.stack.core.AttributeId;
 import org.eclipse.milo.opcua.stack.core.NamespaceTable;
 import org.eclipse.milo.opcua.stack.core.OpcUaDataType;
 import org.eclipse.milo.opcua.stack.core.StatusCodes;
-import org.eclipse.milo.opcua.stack.core.UaException;
 import org.eclipse.milo.opcua.stack.core.UaSerializationException;
 import org.eclipse.milo.opcua.stack.core.types.builtin.ByteString;
 import org.eclipse.milo.opcua.stack.core.types.builtin.DataValue;
@@ -30,6 +32,8 @@ import org.eclipse.milo.opcua.stack.core.types.builtin.DateTime;
 import org.eclipse.milo.opcua.stack.core.types.builtin.ExtensionObject;
 import org.eclipse.milo.opcua.stack.core.types.builtin.NodeId;
 import org.eclipse.milo.opcua.stack.core.types.builtin.QualifiedName;
+import org.eclipse.milo.opcua.stack.core.types.builtin.StatusCode;
+import org.eclipse.milo.opcua.stack.core.types.builtin.unsigned.UInteger;
 import org.eclipse.milo.opcua.stack.core.types.enumerated.BrowseDirection;
 import org.eclipse.milo.opcua.stack.core.types.enumerated.BrowseResultMask;
 import org.eclipse.milo.opcua.stack.core.types.enumerated.NodeClass;
@@ -75,8 +79,10 @@ final class MiloAddressSpace implements AddressSpace {
   private static final String START_TIME = "i=2257";
   private static final String NAMESPACE_ARRAY = "i=2255";
   private static final Shape UNSUPPORTED =
-      new Shape(TSDataType.UNKNOWN, Reading.Defect.UNSUPPORTED);
-  private static final Shape ANY = new Shape(TSDataType.UNKNOWN, null);
+      scalar(TSDataType.UNKNOWN, Reading.Defect.UNSUPPORTED, false);
+  private static final Shape ANY = scalar(TSDataType.UNKNOWN, null, false);
+  private static final Set<TSDataType> NUMBERS =
+      Set.of(TSDataType.INT32, TSDataType.INT64, TSDataType.FLOAT, TSDataType.DOUBLE);
   private static final int REFERENCES_PER_NODE = 1_000;
   private static final int NODES_PER_REQUEST = 50;
   private static final int REFERENCES_MAX = 100_000;
@@ -85,24 +91,40 @@ final class MiloAddressSpace implements AddressSpace {
 
   private final Connection connection;
   private final Map<NodeId, Shape> dataTypes = new ConcurrentHashMap<>();
-  private volatile NamespaceTable namespaces = new NamespaceTable();
+  private volatile List<String> namespaces = List.of();
+  private volatile NamespaceTable table = new NamespaceTable();
+
+  @FunctionalInterface
+  private interface Service<O, R> {
+    R[] call(List<O> operations, long timeoutMs) throws ServerException;
+  }
 
   MiloAddressSpace(Connection connection) {
     this.connection = connection;
     for (OpcUaDataType builtIn : OpcUaDataType.values()) {
       TSDataType type = Values.seriesType(builtIn);
       dataTypes.put(
-          new NodeId(0, builtIn.getTypeId()), type == null ? UNSUPPORTED : new Shape(type, null));
+          new NodeId(0, builtIn.getTypeId()),
+          type == null ? UNSUPPORTED : scalar(type, null, NUMBERS.contains(type)));
     }
     dataTypes.put(new NodeId(0, OpcUaDataType.Variant.getTypeId()), ANY);
-    dataTypes.put(ENUMERATION, new Shape(TSDataType.INT32, null));
+    dataTypes.put(ENUMERATION, scalar(TSDataType.INT32, null, false));
+  }
+
+  private static Shape scalar(TSDataType type, Reading.Defect defect, boolean isNumber) {
+    return new Shape(type, defect, isNumber, /* isArray= */ false);
   }
 
   @Override
-  public List<List<Child>> children(List<String> nodeIds) throws ServerException {
-    List<List<Child>> children = new ArrayList<>();
+  public List<String> namespaces() {
+    return namespaces;
+  }
+
+  @Override
+  public List<Listing> children(List<String> nodeIds) throws ServerException {
+    List<Listing> listings = new ArrayList<>();
     int room = REFERENCES_MAX;
-    for (int from = 0; from < nodeIds.size(); from += NODES_PER_REQUEST) {
+    for (int from = 0; from < nodeIds.size() && room > 0; from += NODES_PER_REQUEST) {
       List<BrowseDescription> nodes =
           nodeIds.stream()
               .skip(from)
@@ -117,21 +139,25 @@ final class MiloAddressSpace implements AddressSpace {
               .toList();
       List<BrowseResult> results = browse(nodes);
       for (BrowseResult result : results) {
-        children.add(
-            result.getStatusCode().value() == StatusCodes.Bad_NoContinuationPoints
-                ? List.of()
-                : follow(result, room));
-        room -= children.get(children.size() - 1).size();
+        if (room > 0) {
+          listings.add(follow(result));
+          room -= listings.get(listings.size() - 1).nodes().size();
+        } else if (!result.getContinuationPoint().isNullOrEmpty()) {
+          browseNext(result.getContinuationPoint(), /* release= */ true);
+        }
       }
       // A server has few continuation points. They are free again now.
-      for (int i = 0; i < nodes.size(); i++) {
+      for (int i = 0; from + i < listings.size(); i++) {
         if (results.get(i).getStatusCode().value() == StatusCodes.Bad_NoContinuationPoints) {
-          children.set(from + i, follow(browse(List.of(nodes.get(i))).get(0), room));
-          room -= children.get(from + i).size();
+          if (room <= 0 && from + i > 0) {
+            return listings.subList(0, from + i);
+          }
+          listings.set(from + i, follow(browse(List.of(nodes.get(i))).get(0)));
+          room -= listings.get(from + i).nodes().size();
         }
       }
     }
-    return children;
+    return listings;
   }
 
   private static BrowseDescription along(
@@ -150,82 +176,176 @@ final class MiloAddressSpace implements AddressSpace {
 
   private List<BrowseResult> browse(List<BrowseDescription> nodes) throws ServerException {
     var view = new ViewDescription(NodeId.NULL_VALUE, DateTime.NULL_VALUE, uint(0));
-    return connection.inParts(
+    return isolating(
         nodes,
-        part ->
+        (part, timeoutMs) ->
             connection
                 .call(
                     new BrowseRequest(
-                        connection.header(Connection.BULK_TIMEOUT_MS),
+                        connection.header(timeoutMs),
                         view,
                         uint(REFERENCES_PER_NODE),
                         part.toArray(BrowseDescription[]::new)),
                     BrowseResponse.class)
-                .getResults());
+                .getResults(),
+        MiloAddressSpace::failedBrowse);
   }
 
-  private List<Child> follow(BrowseResult first, int room) throws ServerException {
+  private BrowseResult browseNext(ByteString point, boolean release) throws ServerException {
+    return isolating(
+            List.of(point),
+            (part, timeoutMs) ->
+                connection
+                    .call(
+                        new BrowseNextRequest(
+                            connection.header(timeoutMs), release, part.toArray(ByteString[]::new)),
+                        BrowseNextResponse.class)
+                    .getResults(),
+            MiloAddressSpace::failedBrowse)
+        .get(0);
+  }
+
+  private static BrowseResult failedBrowse(StatusCode status) {
+    return new BrowseResult(status, ByteString.NULL_VALUE, null);
+  }
+
+  /**
+   * Returns one result for each operation. If a request fails although the session works, its
+   * operations are repeated one by one, so that no node can fail the others.
+   */
+  private <O, R> List<R> isolating(
+      List<O> operations, Service<O, R> service, Function<StatusCode, R> failed)
+      throws ServerException {
+    long timeoutMs = operations.size() > 1 ? Connection.BULK_TIMEOUT_MS : Connection.TIMEOUT_MS;
+    try {
+      return connection.inParts(operations, part -> service.call(part, timeoutMs));
+    } catch (ServerException failure) {
+      requireWorkingSession(failure);
+      if (operations.size() == 1) {
+        long code = Failures.code(failure);
+        return List.of(
+            failed.apply(new StatusCode(code == 0 ? StatusCodes.Bad_UnknownResponse : code)));
+      }
+      List<R> results = new ArrayList<>();
+      for (O one : operations) {
+        results.addAll(isolating(List.of(one), service, failed));
+      }
+      return results;
+    }
+  }
+
+  private void requireWorkingSession(ServerException failure) throws ServerException {
+    try {
+      read(List.of(START_TIME), AttributeId.Value, Connection.TIMEOUT_MS);
+    } catch (ServerException e) {
+      failure.addSuppressed(e);
+      throw failure;
+    }
+  }
+
+  private Listing follow(BrowseResult first) throws ServerException {
     List<Child> children = new ArrayList<>();
     BrowseResult page = first;
-    for (int pages = 0; children.size() + pages <= room; pages++) {
-      if (page.getStatusCode().isBad() && !NO_CHILDREN.contains(page.getStatusCode().value())) {
-        throw Failures.of(
-            connection.getEndpoint().getEndpointUrl(), new UaException(page.getStatusCode()));
+    for (int pages = 0; ; pages++) {
+      long status = page.getStatusCode().value();
+      if (page.getStatusCode().isBad() && (pages > 0 || !NO_CHILDREN.contains(status))) {
+        return Listing.failed(Failures.name(status));
       }
       for (ReferenceDescription reference : Values.list(page.getReferences())) {
         if (!EVENT_REFERENCES.contains(reference.getReferenceTypeId())) {
           target(reference)
-              .ifPresent(
+              .map(
                   id ->
-                      children.add(
-                          new Child(
-                              id.toParseableString(),
-                              Objects.toString(reference.getBrowseName().name(), ""),
-                              reference.getNodeClass() == NodeClass.Variable,
-                              reference.getReferenceTypeId().equals(HAS_PROPERTY))));
+                      child(
+                          id.toParseableString(),
+                          reference.getBrowseName(),
+                          reference.getNodeClass(),
+                          reference.getReferenceTypeId().equals(HAS_PROPERTY)))
+              .ifPresent(children::add);
         }
       }
-      if (page.getContinuationPoint().isNullOrEmpty()) {
-        return children;
+      boolean tooMany = children.size() + pages > REFERENCES_MAX;
+      if (!page.getContinuationPoint().isNullOrEmpty()) {
+        page = browseNext(page.getContinuationPoint(), /* release= */ tooMany);
+      } else if (!tooMany) {
+        return Listing.of(children);
       }
-      page =
-          connection
-              .inParts(
-                  List.of(page.getContinuationPoint()),
-                  part ->
-                      connection
-                          .call(
-                              new BrowseNextRequest(
-                                  connection.header(Connection.BULK_TIMEOUT_MS),
-                                  false,
-                                  part.toArray(ByteString[]::new)),
-                              BrowseNextResponse.class)
-                          .getResults())
-              .get(0);
+      if (tooMany) {
+        return Listing.failed("it has more than " + REFERENCES_MAX + " nodes");
+      }
     }
-    throw new ServerException(
-        ServerException.Kind.REFUSED,
-        "the selected folders have more than " + REFERENCES_MAX + " nodes. Select fewer");
+  }
+
+  private Child child(String nodeId, QualifiedName name, NodeClass kind, boolean isProperty) {
+    List<String> uris = namespaces;
+    int index = name.namespaceIndex().intValue();
+    return new Child(
+        nodeId,
+        Objects.toString(name.name(), ""),
+        index < uris.size() ? uris.get(index) : "",
+        kind == NodeClass.Variable,
+        isProperty);
   }
 
   /** Is empty for a node of another server. */
   private Optional<NodeId> target(ReferenceDescription reference) {
-    return reference.getNodeId().toNodeId(namespaces);
+    return reference.getNodeId().toNodeId(table);
+  }
+
+  @Override
+  public List<Listing> describe(List<String> nodeIds) throws ServerException {
+    List<DataValue> names = read(nodeIds, AttributeId.BrowseName);
+    List<DataValue> kinds = read(nodeIds, AttributeId.NodeClass);
+    List<Listing> listings = new ArrayList<>();
+    for (int i = 0; i < nodeIds.size(); i++) {
+      if (names.get(i).value().value() instanceof QualifiedName name
+          && kinds.get(i).value().value() instanceof Integer kind) {
+        listings.add(Listing.of(List.of(child(nodeIds.get(i), name, NodeClass.from(kind), false))));
+      } else if (Values.reading(0, names.get(i)).defect() == Reading.Defect.REMOVED) {
+        listings.add(Listing.of(List.of()));
+      } else {
+        DataValue failed = names.get(i).statusCode().isBad() ? names.get(i) : kinds.get(i);
+        listings.add(Listing.failed(Failures.name(failed.statusCode().value())));
+      }
+    }
+    return listings;
   }
 
   @Override
   public List<Shape> shapes(List<String> nodeIds) throws ServerException {
     List<DataValue> types = read(nodeIds, AttributeId.DataType);
-    List<DataValue> ranks = read(nodeIds, AttributeId.ValueRank);
+    List<Integer> ranks =
+        read(nodeIds, AttributeId.ValueRank).stream()
+            .map(data -> data.value().value() instanceof Integer rank ? rank : -1)
+            .toList();
+    Iterator<DataValue> dimensions =
+        read(
+                IntStream.range(0, nodeIds.size())
+                    .filter(i -> ranks.get(i) >= 0)
+                    .mapToObj(nodeIds::get)
+                    .toList(),
+                AttributeId.ArrayDimensions)
+            .iterator();
     List<Shape> shapes = new ArrayList<>();
     for (int i = 0; i < nodeIds.size(); i++) {
-      if (ranks.get(i).value().value() instanceof Integer rank && rank >= 0) {
-        shapes.add(new Shape(TSDataType.UNKNOWN, Reading.Defect.ARRAY));
-      } else {
-        shapes.add(types.get(i).value().value() instanceof NodeId type ? shapeOf(type, 0) : ANY);
-      }
+      Shape shape = types.get(i).value().value() instanceof NodeId type ? shapeOf(type, 0) : ANY;
+      shapes.add(ranks.get(i) < 0 ? shape : arrayOf(shape, ranks.get(i), dimensions.next()));
     }
     return shapes;
+  }
+
+  /** A server need not state the length, so each value is checked too. */
+  private static Shape arrayOf(Shape element, int rank, DataValue dimensions) {
+    boolean tooLarge =
+        rank > 1
+            || (dimensions.value().value() instanceof UInteger[] lengths
+                && (lengths.length > 1
+                    || Stream.of(lengths).anyMatch(one -> one.longValue() > Reading.ELEMENTS_MAX)));
+    return new Shape(
+        element.type(),
+        tooLarge ? Reading.Defect.ARRAY : element.defect(),
+        element.isNumber(),
+        /* isArray= */ true);
   }
 
   /** A derived type is stored as its built-in supertype. */
@@ -272,16 +392,16 @@ final class MiloAddressSpace implements AddressSpace {
   }
 
   @Override
-  public int answerBytes(String nodeId) throws ServerException {
+  public Probe probe(String nodeId) throws ServerException {
     DataValue value = read(List.of(nodeId), AttributeId.Value).get(0);
-    return Values.reading(0, value).defect() == Reading.Defect.TOO_LARGE
-        ? Codecs.MESSAGE_BYTES_MAX
-        : connection.lastMessageBytes();
+    return new Probe(connection.lastMessageBytes(), Values.reading(0, value).defect());
   }
 
   private List<DataValue> read(List<String> nodeIds, AttributeId attribute) throws ServerException {
-    return connection.inParts(
-        nodeIds, part -> read(part, attribute, Connection.BULK_TIMEOUT_MS).getResults());
+    return isolating(
+        nodeIds,
+        (part, timeoutMs) -> read(part, attribute, timeoutMs).getResults(),
+        DataValue::new);
   }
 
   private ReadResponse read(List<String> nodeIds, AttributeId attribute, long timeoutMs)
@@ -309,7 +429,8 @@ final class MiloAddressSpace implements AddressSpace {
           "the server does not list its namespaces. Let the user read the object Server");
     }
     List<String> names = Stream.of(uris).map(String::valueOf).toList();
-    namespaces = new NamespaceTable(names.stream().skip(1).toArray(String[]::new));
+    namespaces = names;
+    table = new NamespaceTable(names.stream().skip(1).toArray(String[]::new));
     long startTime =
         values.get(0).value().value() instanceof DateTime time ? Values.ticks(time) : Ticks.NONE;
     return new ServerSession.Status(

@@ -12,7 +12,9 @@ import io.sluice.datanode.collector.port.ServerSession;
 import java.io.IOException;
 import java.security.Security;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.eclipse.milo.opcua.stack.core.Stack;
 import org.eclipse.milo.opcua.stack.core.StatusCodes;
@@ -36,6 +38,9 @@ public final class MiloConnector implements Connector {
           SecurityPolicy.Aes128_Sha256_RsaOaep,
           SecurityPolicy.Aes256_Sha256_RsaPss);
 
+  /** The logins that have worked, by scope. A password file can change while its session exists. */
+  private final Map<String, Login> accepted = new ConcurrentHashMap<>();
+
   public MiloConnector() {
     // Milo logs every failed attempt with a stack trace. The collector reports the cause once.
     if (LoggerFactory.getLogger("org.eclipse.milo") instanceof Logger log
@@ -47,6 +52,63 @@ public final class MiloConnector implements Connector {
   @Override
   public ServerSession connect(ServerAccess server, Settings node, String ticket)
       throws IOException {
+    Login login = login(server, node);
+    Optional<Ticket> earlier = Ticket.parse(ticket);
+    Runnable endEarlier =
+        () ->
+            earlier
+                .filter(one -> !one.scope().equals(login.scope()))
+                .ifPresent(one -> end(one, server, node));
+    try {
+      Optional<MiloSession> resumed =
+          earlier.isEmpty() ? Optional.empty() : login.resume(earlier.get());
+      MiloSession session = resumed.isPresent() ? resumed.get() : login.create();
+      accepted.put(login.scope(), login);
+      session.succeed(endEarlier);
+      return session;
+    } catch (ServerException e) {
+      if (Failures.code(e) == StatusCodes.Bad_TooManySessions) {
+        endEarlier.run();
+      }
+      // Some servers reject a certificate by closing the connection.
+      if (server.encrypted()
+          && (Failures.concernsCertificate(e)
+              || Failures.code(e) == StatusCodes.Bad_ConnectionClosed)) {
+        throw new ServerException(
+            e.kind(),
+            e.getMessage()
+                + ". Make sure that the server trusts the client certificate "
+                + ApplicationCertificate.publicFile(node),
+            e);
+      }
+      throw e;
+    }
+  }
+
+  /**
+   * Ends a session of another login at the same URL. The password file may now have another
+   * password, so that is never sent without encryption.
+   */
+  private void end(Ticket ticket, ServerAccess present, Settings node) {
+    try {
+      Optional<ServerAccess> access =
+          ticket.access().filter(one -> one.url().equals(present.url()));
+      Login login = accepted.get(ticket.scope());
+      if (access.isEmpty()
+          || (login == null && !access.get().encrypted() && !access.get().user().isEmpty())) {
+        return;
+      }
+      Optional<MiloSession> session =
+          (login == null ? login(access.get(), node) : login).resume(ticket);
+      session.ifPresent(MiloSession::end);
+      session.ifPresent(MiloSession::close);
+    } catch (IOException e) {
+      LoggerFactory.getLogger(MiloConnector.class)
+          .debug("The previous session is left to expire", e);
+    }
+  }
+
+  private static Login login(ServerAccess server, Settings node) throws IOException {
     String password = server.readPassword(node);
     Optional<ApplicationCertificate> own =
         server.encrypted() ? Optional.of(ApplicationCertificate.of(node)) : Optional.empty();
@@ -62,22 +124,7 @@ public final class MiloConnector implements Connector {
         && Security.getProvider(BouncyCastleProvider.PROVIDER_NAME) == null) {
       Security.addProvider(new BouncyCastleProvider());
     }
-    try {
-      return new Login(endpoint, fingerprint, own, server.user(), password).open(ticket);
-    } catch (ServerException e) {
-      // Some servers reject a certificate by closing the connection.
-      if (own.isPresent()
-          && (Failures.concernsCertificate(e)
-              || Failures.code(e) == StatusCodes.Bad_ConnectionClosed)) {
-        throw new ServerException(
-            e.kind(),
-            e.getMessage()
-                + ". Make sure that the server trusts the client certificate "
-                + ApplicationCertificate.publicFile(node),
-            e);
-      }
-      throw e;
-    }
+    return new Login(endpoint, fingerprint, own, server, password);
   }
 
   private static List<EndpointDescription> discover(String url) throws ServerException {

@@ -12,7 +12,6 @@ import io.sluice.datanode.collector.port.AddressSpace;
 import io.sluice.datanode.collector.port.ServerException;
 import io.sluice.datanode.collector.port.ServerSession;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -61,7 +60,6 @@ import org.slf4j.LoggerFactory;
 /** The services of one session. A message is acknowledged only when the collector asks for that. */
 final class MiloSession implements ServerSession {
   private static final Logger LOG = LoggerFactory.getLogger(MiloSession.class);
-  private static final UInteger VALUES_PER_MESSAGE = uint(5_000);
 
   /** Not every server honours the request for small messages. */
   private static final int VALUES_PER_MESSAGE_MAX = 200_000;
@@ -72,19 +70,37 @@ final class MiloSession implements ServerSession {
   private final MiloAddressSpace addressSpace;
   private final String ticket;
   private final boolean resumed;
+  private final long timeout;
   private final String serverCertificate;
   private final BlockingQueue<CompletableFuture<PublishResponse>> answers =
       new LinkedBlockingQueue<>();
   private final List<SubscriptionAcknowledgement> acknowledgements = new ArrayList<>();
+  private Runnable predecessor = () -> {};
   private int requested;
   private int requestedMax = Notification.IN_FLIGHT_MAX;
 
-  MiloSession(Connection connection, String ticket, boolean resumed, String serverCertificate) {
+  /** A new session has its timeout in ticks. That of a resumed one is unknown, and 0. */
+  MiloSession(
+      Connection connection,
+      String ticket,
+      boolean resumed,
+      long timeout,
+      String serverCertificate) {
     this.connection = connection;
     this.addressSpace = new MiloAddressSpace(connection);
     this.ticket = ticket;
     this.resumed = resumed;
+    this.timeout = timeout;
     this.serverCertificate = serverCertificate;
+  }
+
+  void succeed(Runnable endOfPredecessor) {
+    predecessor = endOfPredecessor;
+  }
+
+  @Override
+  public void endPredecessor() {
+    predecessor.run();
   }
 
   @Override
@@ -113,7 +129,8 @@ final class MiloSession implements ServerSession {
   }
 
   @Override
-  public Created subscribe(Subscription.Timing wanted) throws ServerException {
+  public Created subscribe(Subscription.Timing wanted, int valuesPerMessage)
+      throws ServerException {
     CreateSubscriptionResponse granted =
         connection.call(
             new CreateSubscriptionRequest(
@@ -121,7 +138,7 @@ final class MiloSession implements ServerSession {
                 ms(wanted.publishing()),
                 cycles(wanted.lifetime(), wanted),
                 cycles(wanted.keepAlive(), wanted),
-                VALUES_PER_MESSAGE,
+                uint(valuesPerMessage),
                 true,
                 ubyte(0)),
             CreateSubscriptionResponse.class);
@@ -130,11 +147,13 @@ final class MiloSession implements ServerSession {
         timing(
             granted.getRevisedPublishingInterval(),
             granted.getRevisedMaxKeepAliveCount(),
-            granted.getRevisedLifetimeCount()));
+            granted.getRevisedLifetimeCount()),
+        timeout);
   }
 
   @Override
-  public Subscription.Timing modify(Subscription subscription, Subscription.Timing wanted)
+  public Subscription.Timing modify(
+      Subscription subscription, Subscription.Timing wanted, int valuesPerMessage)
       throws ServerException {
     return unlessRefused(
             new ModifySubscriptionRequest(
@@ -143,7 +162,7 @@ final class MiloSession implements ServerSession {
                 ms(wanted.publishing()),
                 cycles(wanted.lifetime(), wanted),
                 cycles(wanted.keepAlive(), wanted),
-                VALUES_PER_MESSAGE,
+                uint(valuesPerMessage),
                 ubyte(0)),
             ModifySubscriptionResponse.class)
         .map(
@@ -207,11 +226,22 @@ final class MiloSession implements ServerSession {
                           : null))
           .toArray(Grant[]::new);
     } catch (ServerException e) {
-      if (Failures.code(e) != StatusCodes.Bad_TooManyMonitoredItems) {
+      if (!Failures.isRefusal(e)
+          || e.kind() == ServerException.Kind.SUBSCRIPTION_LOST
+          || (part.size() > 1 && Failures.asksForLess(e))) {
         throw e;
       }
-      return Collections.nCopies(part.size(), new Grant(0, 0, 0, Failures.name(Failures.code(e))))
-          .toArray(Grant[]::new);
+      // Some servers refuse a whole request because of one item or its filter.
+      boolean conclusive =
+          part.size() == 1 || Failures.code(e) == StatusCodes.Bad_TooManyMonitoredItems;
+      List<Grant> grants = new ArrayList<>();
+      for (Request one : part) {
+        grants.add(
+            conclusive
+                ? new Grant(0, 0, 0, Failures.name(Failures.code(e)))
+                : monitor(subscription, List.of(one)).get(0));
+      }
+      return grants.toArray(Grant[]::new);
     }
   }
 
@@ -348,14 +378,16 @@ final class MiloSession implements ServerSession {
         new OpcUaBinaryDecoder(Codecs.CONTEXT)
             .setBuffer(Unpooled.wrappedBuffer(body.bytesOrEmpty()));
     try {
-      int count = decoder.decodeInt32();
-      if (count > VALUES_PER_MESSAGE_MAX - readings.size()) {
-        throw new ServerException(
-            ServerException.Kind.SUBSCRIPTION_LOST,
-            "a message has more than " + VALUES_PER_MESSAGE_MAX + " values");
-      }
-      for (int i = 0; i < count; i++) {
-        readings.add(Values.reading(decoder.decodeInt32(), decoder.decodeDataValue()));
+      int values = readings.size();
+      for (int left = decoder.decodeInt32(); left > 0; left--) {
+        Reading reading = Values.reading(decoder.decodeInt32(), decoder.decodeDataValue());
+        readings.add(reading);
+        values += reading.value() instanceof List<?> elements ? Math.max(1, elements.size()) : 1;
+        if (left - 1 > VALUES_PER_MESSAGE_MAX - values) {
+          throw new ServerException(
+              ServerException.Kind.SUBSCRIPTION_LOST,
+              "a message has more than " + VALUES_PER_MESSAGE_MAX + " values");
+        }
       }
     } catch (UaSerializationException | IndexOutOfBoundsException e) {
       throw new ServerException(

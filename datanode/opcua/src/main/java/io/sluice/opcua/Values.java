@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.sluice.common.value.Quality;
 import io.sluice.datanode.collector.core.Reading;
 import io.sluice.datanode.collector.core.Ticks;
+import java.lang.reflect.Array;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -90,29 +91,40 @@ final class Values {
     if (raw == null || !(status.isGood() || status.isUncertain())) {
       return bad(handle, data, DEFECTS.get(status.value() & CODE_BITS));
     }
-    if (raw.getClass().isArray() || raw instanceof Matrix) {
+    if (raw instanceof Matrix
+        || (raw.getClass().isArray() && Array.getLength(raw) > Reading.ELEMENTS_MAX)) {
       return bad(handle, data, Reading.Defect.ARRAY);
     }
     TSDataType type = data.value().getDataType().map(Values::seriesType).orElse(null);
     if (type == null) {
       return bad(handle, data, Reading.Defect.UNSUPPORTED);
     }
-    if (raw instanceof ULong number && number.longValue() < 0) {
-      return bad(handle, data, Reading.Defect.OUT_OF_RANGE);
+    boolean isArray = raw.getClass().isArray();
+    Object[] values = new Object[isArray ? Array.getLength(raw) : 1];
+    Reading.Defect defect = null;
+    for (int i = 0; i < values.length; i++) {
+      Object element = isArray ? Array.get(raw, i) : raw;
+      Object value = element == null ? null : convert(element, type);
+      if (element instanceof ULong number && number.longValue() < 0) {
+        defect = Reading.Defect.OUT_OF_RANGE;
+      } else if (value instanceof Binary bytes && bytes.getLength() > Reading.VALUE_BYTES_MAX) {
+        defect = Reading.Defect.TOO_LARGE;
+      } else {
+        values[i] = value;
+      }
     }
-    Object value = convert(raw, type);
-    if (value instanceof Binary bytes && bytes.getLength() > Reading.VALUE_BYTES_MAX) {
-      return bad(handle, data, Reading.Defect.TOO_LARGE);
+    if (!isArray && defect != null) {
+      return bad(handle, data, defect);
     }
     return new Reading(
         handle,
         type,
-        value,
+        isArray ? Arrays.asList(values) : values[0],
         status.isGood() ? Quality.GOOD : Quality.UNCERTAIN,
         overflowed(data),
         ticks(data.sourceTime()),
         ticks(data.serverTime()),
-        null);
+        defect);
   }
 
   private static Reading bad(int handle, DataValue data, Reading.Defect defect) {

@@ -8,6 +8,8 @@ import io.sluice.common.value.Quality;
 import io.sluice.datanode.collector.core.Reading;
 import io.sluice.datanode.collector.core.Ticks;
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Stream;
 import org.apache.tsfile.enums.TSDataType;
 import org.eclipse.milo.opcua.stack.core.StatusCodes;
@@ -50,7 +52,7 @@ class ValuesTest {
     assertThat(
             Stream.<Object>of(
                     ULong.MAX,
-                    new Double[] {1.5},
+                    new Double[Reading.ELEMENTS_MAX + 1],
                     new NodeId(1, 2),
                     "x".repeat(Reading.VALUE_BYTES_MAX + 1))
                 .map(value -> read(value, 0)))
@@ -90,5 +92,14 @@ class ValuesTest {
                     .setBuffer(Unpooled.buffer())
                     .encodeMessage(null, write))
         .isInstanceOf(UaSerializationException.class);
+  }
+
+  @Test
+  void anArrayKeepsTheElementsThatCanBeStored() {
+    Reading reading = read(new ULong[] {ULong.valueOf(1), ULong.MAX}, 0);
+
+    assertThat(reading.value()).isEqualTo(Arrays.asList(1L, null));
+    assertThat(reading.defect()).isEqualTo(Reading.Defect.OUT_OF_RANGE);
+    assertThat(read(new double[] {1.5}, 0).value()).isEqualTo(List.of(1.5));
   }
 }

@@ -14,7 +14,7 @@ import io.sluice.datanode.catalog.CatalogIndex;
 import io.sluice.datanode.collector.CollectorService;
 import io.sluice.datanode.collector.config.CollectorSettings;
 import io.sluice.datanode.collector.config.CollectorsParser;
-import io.sluice.datanode.collector.config.NodePatterns;
+import io.sluice.datanode.collector.config.NodeSelection;
 import io.sluice.datanode.ingest.IngestThreads;
 import io.sluice.datanode.session.Sessions;
 import java.io.IOException;
@@ -131,7 +131,7 @@ final class ConfiguredCollectors implements Reconfiguration.Listener {
    * accepted.
    */
   private List<CollectorSettings> effective() throws SettingsException {
-    Map<String, NodePatterns> chosen =
+    Map<String, NodeSelection> chosen =
         CollectorsParser.parseNodes(
             received.map(one -> one.accepted().setting().value()).orElse(""));
     return file.get().stream()

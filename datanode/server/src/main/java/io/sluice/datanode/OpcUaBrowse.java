@@ -6,13 +6,18 @@ import io.sluice.common.file.FileTrouble;
 import io.sluice.common.net.LogText;
 import io.sluice.common.problem.Durations;
 import io.sluice.common.time.WallClock;
-import io.sluice.datanode.collector.VariableSearch;
 import io.sluice.datanode.collector.config.CollectorSettings;
 import io.sluice.datanode.collector.config.NodePatterns;
 import io.sluice.datanode.collector.config.SectionBuilder;
 import io.sluice.datanode.collector.core.ClockOffsets;
+import io.sluice.datanode.collector.core.Reading;
 import io.sluice.datanode.collector.core.Ticks;
+import io.sluice.datanode.collector.port.AddressSpace;
+import io.sluice.datanode.collector.port.ServerException;
 import io.sluice.datanode.collector.port.ServerSession;
+import io.sluice.datanode.collector.search.Found;
+import io.sluice.datanode.collector.search.SearchResult;
+import io.sluice.datanode.collector.search.VariableSearch;
 import io.sluice.datanode.lineprotocol.LinePaths;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,6 +28,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -47,7 +54,8 @@ public final class OpcUaBrowse {
           "path",
           "sampling",
           "repeat");
-  private static final Pattern PRINTABLE_PATH = Pattern.compile("Objects(/[^/\\p{C}\\v]+)+");
+  private static final Pattern PRINTABLE = Pattern.compile("[^\\p{C}\\v]{0,999}[^\\p{C}\\s/]");
+  private static final Set<String> REPEATABLE = Set.of("nodes", "sampling", "deadband");
   private static final int EXCLUSIONS_MAX = 1_000;
   private static final int LINE_CHARS_MAX = 2_000;
 
@@ -66,22 +74,22 @@ public final class OpcUaBrowse {
     }
   }
 
-  /** Returns the settings of the section, and its name. */
+  /** Returns the settings of the section, and its name. A repeated one has several lines. */
   private static Map<String, String> options(String[] arguments) {
     Map<String, String> options = new LinkedHashMap<>();
     for (Iterator<String> words = List.of(arguments).iterator(); words.hasNext(); ) {
       String word = words.next();
       String[] parts =
           word.startsWith("--") ? word.substring(2).split("=", 2) : new String[] {"url", word};
-      String key = parts[0].replace('-', '_');
+      String key = SectionBuilder.keyOf(parts[0]);
       if ((parts.length == 1 && !words.hasNext())
-          || (options.containsKey(key) && !key.equals("nodes"))) {
+          || (options.containsKey(key) && !REPEATABLE.contains(key))) {
         throw new IllegalArgumentException(USAGE);
       }
       options.merge(
           key,
           parts.length == 2 ? parts[1] : words.next(),
-          (first, second) -> first + ", " + second);
+          (first, second) -> first + "\n" + second);
     }
     if (!options.containsKey("url")) {
       throw new IllegalArgumentException(USAGE);
@@ -105,13 +113,17 @@ public final class OpcUaBrowse {
                 ? Path.of(file).toAbsolutePath().toString()
                 : file);
     var section = new SectionBuilder(name);
-    options.forEach(section::set);
+    options.forEach(
+        (key, value) -> Stream.of(value.split("\n", -1)).forEach(line -> section.set(key, line)));
     CollectorSettings settings = section.build();
-    VariableSearch.Result result;
+    SearchResult result;
     try (ServerSession server = new OpcUaLibrary().connect(settings.server(), node, "")) {
       try {
         long offset = server.status().time() - WallClock.SYSTEM.nowMs() * Ticks.MS;
-        result = VariableSearch.run(server.addressSpace(), settings, VariableSearch.VARIABLES_MAX);
+        result =
+            VariableSearch.run(
+                server.addressSpace(), settings, Optional.empty(), VariableSearch.VARIABLES_MAX);
+        rejectLongArrays(result, server.addressSpace());
         list(result);
         if (Math.abs(offset) > ClockOffsets.TOLERANCE) {
           report(
@@ -132,17 +144,34 @@ public final class OpcUaBrowse {
     Stream.concat(ORDER.stream(), options.keySet().stream())
         .distinct()
         .filter(options::containsKey)
-        .forEach(key -> System.out.println(key + " = " + options.get(key)));
+        .flatMap(key -> options.get(key).lines().map(line -> key + " = " + line))
+        .forEach(System.out::println);
     // Otherwise the collector would report them for as long as it runs.
-    result.rejected().keySet().stream()
-        .filter(path -> PRINTABLE_PATH.matcher(path).matches())
+    result.exclusions().stream()
+        .filter(path -> PRINTABLE.matcher(path).matches())
         .limit(EXCLUSIONS_MAX)
         .forEach(path -> System.out.println("nodes = !" + path));
   }
 
-  private static void list(VariableSearch.Result result) throws IOException {
+  /** Not every server states the length of an array. */
+  private static void rejectLongArrays(SearchResult result, AddressSpace space) {
+    for (Found found : List.copyOf(result.found().values())) {
+      try {
+        if (found.shape().isArray()
+            && space.probe(found.variable().nodeId()).defect() == Reading.Defect.ARRAY) {
+          result.rejectForGood(found.variable().path(), Reading.Defect.ARRAY.cause());
+        }
+      } catch (ServerException e) {
+        result.rejectForGood(found.variable().path(), e.getMessage());
+        report("The lengths of further arrays are not checked.");
+        return;
+      }
+    }
+  }
+
+  private static void list(SearchResult result) throws IOException {
     int width =
-        Stream.of(result.found().keySet(), result.rejected().keySet(), result.unmatched())
+        Stream.of(result.found().keySet(), result.rejected().keySet(), result.unmatched().keySet())
             .flatMap(Collection::stream)
             .mapToInt(String::length)
             .max()
@@ -154,15 +183,19 @@ public final class OpcUaBrowse {
             (path, found) ->
                 lines.put(
                     path,
-                    "%-9s  %s  %s"
+                    "%-9s  %s%s  %s"
                         .formatted(
-                            found.type() == TSDataType.UNKNOWN ? "any" : found.type(),
+                            found.shape().type() == TSDataType.UNKNOWN
+                                ? "any"
+                                : found.shape().type(),
                             found.variable().series(),
+                            found.shape().isArray() ? ".*" : "",
                             found.unit())));
     result.rejected().forEach((path, cause) -> lines.put(path, "not stored: " + cause));
-    result.unmatched().forEach(pattern -> lines.put(pattern, VariableSearch.NO_MATCH));
+    lines.putAll(result.unmatched());
     lines.forEach(
         (path, text) -> report(path + " ".repeat(width - path.length() + 2) + text.strip()));
+    result.unusedRules().forEach(OpcUaBrowse::report);
     if (result.found().isEmpty()) {
       throw new IOException(
           "no variable can be stored. Check --nodes and the privileges of the user");

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** What can go wrong between a PLC and the cloud. */
 @Tag("input")
@@ -119,6 +121,43 @@ class OpcUaFaultsIT extends PlantSteps {
     assertThat(savedState().ticket())
         .isNotEqualTo(ticket)
         .endsWith(ticket.substring(ticket.lastIndexOf(' ')));
+  }
+
+  @Test
+  void neitherADeadFolderNorThePreviousUsersSessionStopsAVariable() throws Exception {
+    startPlc(ExternalProgram.NODE_OPCUA, "dead-oven", "three-items");
+    String section = collect();
+    assertThat(status("Cause"))
+        .contains("Objects/Oven: the server cannot list it (Bad_NoCommunication)");
+
+    configure(section.replace("reader", "fitter"));
+    plc.command("set", "Recipe", "String", "base");
+    awaitLast("Press.Recipe", "base");
+
+    edge.kill9();
+    Files.writeString(edge.home().resolve("conf/opcua.conf"), section);
+    plc.command("set", "Recipe", "String", "rim");
+    edge.start();
+    awaitLast("Press.Recipe", "rim");
+    assertThat(missingValues()).isPositive();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"NODE_OPCUA", "ASYNCUA"})
+  void anArrayThatIsSelectedByItsIdFollowsItsNamespace(ExternalProgram server) throws Exception {
+    startPlc(server);
+    plc.command("set", "Zones", "Double", List.of(1.5, 2.5));
+    configure(collect() + "\nNodes = 'ns=2;s=Zones' as Oven/Heat\ndeadband = 1 for Objects/Oven/*");
+    awaitLast("Oven.Heat.`1`", "2.5");
+    plc.command("set", "Zones", "Double", List.of(1.5, 7.5));
+    awaitLast("Oven.Heat.`1`", "7.5");
+    assertThat(points("Oven.Heat.`0`").values()).containsExactly("1.5");
+
+    plc.close();
+    plc.start("renumbered");
+    plc.command("set", "Zones", "Double", List.of(3.5));
+
+    awaitLast("Oven.Heat.`0`", "3.5");
   }
 
   private StateFiles savedState() throws IOException {

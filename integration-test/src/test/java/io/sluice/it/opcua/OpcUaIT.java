@@ -2,6 +2,7 @@ package io.sluice.it.opcua;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.datanode.collector.core.Reading;
 import io.sluice.it.ExternalProgram;
 import io.sluice.it.TestClusters;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,7 +28,7 @@ class OpcUaIT extends PlantSteps {
   void everyValueReachesTheCloudThroughAPowerCut(ExternalProgram server) throws Exception {
     startPlc(server);
     collect();
-    assertThat(status("Cause")).isEqualTo("Objects/Press/Curve: arrays are not supported");
+    assertThat(status("Cause")).endsWith("Objects/Press/Curve: " + Reading.Defect.ARRAY.cause());
     awaitLast("Press.`Oil temperature`", "41.5");
     assertThat(points("Press.`Oil temperature`").firstKey())
         .isGreaterThan(plc.counted().firstKey());

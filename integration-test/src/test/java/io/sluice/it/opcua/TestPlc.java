@@ -18,7 +18,7 @@ import org.awaitility.Awaitility;
 /**
  * An OPC UA server of another project, on loopback. It requires encryption and the login of {@code
  * reader}. Its object Press has a counter that rises four times a second, also across restarts, a
- * temperature from 2020, a text and an array.
+ * temperature from 2020, a text and a long array.
  */
 final class TestPlc implements AutoCloseable {
   static final String PASSWORD = "secret";

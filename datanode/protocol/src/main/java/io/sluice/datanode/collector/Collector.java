@@ -104,6 +104,7 @@ final class Collector {
     if (!next.server().equals(settings.server())
         || next.correctsClock() != settings.correctsClock()
         || next.usesSourceTime() != settings.usesSourceTime()) {
+      context.status().interrupted("the settings have changed");
       disconnect(!next.server().url().equals(settings.server().url()));
     }
     settings = next;

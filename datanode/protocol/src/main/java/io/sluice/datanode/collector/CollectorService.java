@@ -15,6 +15,7 @@ import io.sluice.datanode.collector.config.CollectorSettings;
 import io.sluice.datanode.collector.config.SectionBuilder;
 import io.sluice.datanode.collector.core.EdgeClock;
 import io.sluice.datanode.collector.port.Connector;
+import io.sluice.datanode.collector.search.VariableSearch;
 import io.sluice.datanode.collector.state.StateFiles;
 import io.sluice.datanode.ingest.IngestThreads;
 import io.sluice.datanode.session.SessionWriter;

@@ -15,7 +15,6 @@ import io.sluice.datanode.collector.core.EdgeClock;
 import io.sluice.datanode.collector.core.Gaps;
 import io.sluice.datanode.collector.core.Progress;
 import io.sluice.datanode.collector.core.Recorder;
-import io.sluice.datanode.collector.core.Subscription;
 import io.sluice.datanode.collector.core.Ticks;
 import io.sluice.datanode.collector.core.Variable;
 import java.util.ArrayList;
@@ -68,9 +67,10 @@ final class CollectorStatus implements Recorder.Listener {
   /** Why the open gap has begun; empty for the first one, in which nothing is lost. */
   private Optional<String> interruption = Optional.empty();
 
-  private OptionalLong buffer = OptionalLong.empty();
+  /** Empty before the first search. */
+  private Optional<Grants> grants = Optional.empty();
+
   private OptionalLong clockOffset = OptionalLong.empty();
-  private boolean undersized;
   private long measuredAt = Ticks.NONE;
   private int variables;
   private long storedValues;
@@ -82,6 +82,12 @@ final class CollectorStatus implements Recorder.Listener {
     RETIMED(
         ProblemCode.COLLECTOR_CLOCK,
         "source timestamps do not advance or are wrong, so those of the server are used. To accept that, set time = server"),
+    LATE(
+        ProblemCode.COLLECTOR_LAG,
+        "source timestamps are over a minute old. For a wrong clock, set time = server. For a slow gateway, set clock = server"),
+    REASSIGNED(
+        ProblemCode.COLLECTOR_VARIABLES,
+        "the server has given node IDs to other variables, so the values since the previous search are marked as stale"),
     SEARCH(ProblemCode.COLLECTOR_VARIABLES, "the search for variables has failed");
 
     final ProblemCode code;
@@ -144,26 +150,28 @@ final class CollectorStatus implements Recorder.Listener {
       interruption.ifPresent(cause -> note(Event.GAP, cause));
     }
     if (!latest.gaps().isOpen() && latest.generation() > 0) {
-      interruption = Optional.of("messages were late, or the clock has jumped");
+      interruption =
+          Optional.of("a pause was longer than the queues of the server, or the clock has jumped");
     }
     progress = latest;
   }
 
-  synchronized void subscribed(Subscription subscription, SortedMap<String, String> rejected) {
+  synchronized void subscribed(
+      Grants granted, SortedMap<String, String> rejected, Set<String> paths) {
     rejected.entrySet().stream()
         .filter(one -> !rejectedVariables.containsKey(one.getKey()))
         .limit(VARIABLES_LOGGED)
         .forEach(one -> warn(describe(one)));
     rejectedVariables = rejected;
     events.remove(Event.SEARCH);
-    rejectedValues.keySet().retainAll(subscription.paths());
-    bad.retainAll(subscription.paths());
-    variables = subscription.items().size();
-    buffer = OptionalLong.of(Math.min(subscription.buffer(), subscription.timing().lifetime()));
-    undersized = subscription.buffer() < subscription.timing().publishing();
+    rejectedValues.keySet().retainAll(paths);
+    bad.retainAll(paths);
+    variables = paths.size();
+    grants = Optional.of(granted);
   }
 
-  synchronized void rejectedValue(Variable variable, String cause) {
+  @Override
+  public synchronized void rejectedValue(Variable variable, String cause) {
     if (rejectedValues.put(variable.path(), cause) == null && logged.isNews(variable.path())) {
       warn(variable.path() + ": " + cause);
     }
@@ -194,13 +202,27 @@ final class CollectorStatus implements Recorder.Listener {
     note(Event.RETIMED, variable.path());
   }
 
+  @Override
+  public synchronized void late(Variable variable) {
+    note(Event.LATE, variable.path());
+  }
+
+  synchronized void reassigned(Variable variable) {
+    note(Event.REASSIGNED, variable.path());
+  }
+
   synchronized void searchFailed(String cause) {
     note(Event.SEARCH, cause);
   }
 
   synchronized void removed() {
+    interrupted(NOT_RUNNING);
+  }
+
+  synchronized void interrupted(String cause) {
     connected = false;
-    interruption = Optional.of(NOT_RUNNING);
+    interruption = Optional.of(cause);
+    events.keySet().removeAll(Set.of(Event.LATE, Event.RETIMED));
   }
 
   private void note(Event event, String detail) {
@@ -234,7 +256,7 @@ final class CollectorStatus implements Recorder.Listener {
         .or(
             () ->
                 Optional.of("it has no variables")
-                    .filter(text -> buffer.isPresent() && variables == 0))
+                    .filter(text -> grants.isPresent() && variables == 0))
         .or(
             () ->
                 Optional.of("all its variables have bad quality")
@@ -243,11 +265,9 @@ final class CollectorStatus implements Recorder.Listener {
     if (connected && progress.lagsAt(measuredAt)) {
       findings.add(new Finding(ProblemCode.COLLECTOR_LAG, "values arrive more than a minute late"));
     }
-    if (undersized) {
-      findings.add(
-          new Finding(
-              ProblemCode.COLLECTOR_GAP, "the server cannot deliver all samples. Raise sampling"));
-    }
+    grants.stream()
+        .flatMap(granted -> granted.shortfalls().stream())
+        .forEach(text -> findings.add(new Finding(ProblemCode.COLLECTOR_GAP, text)));
     long offset = clockOffset.orElse(0);
     if (Math.abs(offset) > ClockOffsets.TOLERANCE) {
       boolean corrected = Math.abs(offset + progress.offsets().present()) <= ClockOffsets.TOLERANCE;
@@ -284,7 +304,7 @@ final class CollectorStatus implements Recorder.Listener {
             storedValues,
             retimedValues,
             cause(rejected));
-    buffer.ifPresent(ticks -> info.setBufferSeconds(ticks / Ticks.SECOND));
+    grants.ifPresent(granted -> info.setBufferSeconds(granted.outageMax() / Ticks.SECOND));
     clockOffset.ifPresent(ticks -> info.setClockOffsetMs(ticks / Ticks.MS));
     Gaps gaps = progress.gaps();
     inMs(progress.confirmed()).ifPresent(info::setConfirmedAtMs);
@@ -300,7 +320,7 @@ final class CollectorStatus implements Recorder.Listener {
     if (!connected) {
       return failure.isPresent() ? "DISCONNECTED" : "CONNECTING";
     }
-    if (buffer.isPresent() && variables == 0) {
+    if (grants.isPresent() && variables == 0) {
       return "EMPTY";
     }
     return progress.gaps().isOpen() || progress.lagsAt(measuredAt) ? "RECOVERING" : "RUNNING";
@@ -310,6 +330,8 @@ final class CollectorStatus implements Recorder.Listener {
     List<String> causes = new ArrayList<>();
     conditions().forEach(finding -> causes.add(finding.text()));
     stall.ifPresent(causes::add);
+    grants.ifPresent(
+        granted -> granted.notes().stream().limit(VARIABLES_SHOWN).forEach(causes::add));
     standingEvents().forEach((event, last) -> causes.add(event.text + " (" + last.detail + ")"));
     rejected.entrySet().stream().limit(VARIABLES_SHOWN).forEach(one -> causes.add(describe(one)));
     if (rejected.size() > VARIABLES_SHOWN) {

@@ -27,17 +27,25 @@ final class Ledger {
   Ledger(CollectorContext context, CollectorSettings settings) {
     this.context = context;
     this.idleInterval =
-        Math.max(IDLE_RECEIPT_INTERVAL, settings.samplingMs() * Ticks.MS) - Ticks.SECOND;
+        Math.max(IDLE_RECEIPT_INTERVAL, Math.round(settings.samplingMs().least()) * Ticks.MS)
+            - Ticks.SECOND;
     this.recorder =
         new Recorder(
             context.state().progress(),
             context.state().subscription(),
-            new Recorder.Options(
-                settings.usesSourceTime(),
-                settings.correctsClock(),
-                Ticks.step(context.precision())),
+            options(settings),
             context.edgeClock(),
             context.status());
+  }
+
+  Recorder.Options options(CollectorSettings settings) {
+    return new Recorder.Options(
+        settings.usesSourceTime(),
+        settings.correctsClock(),
+        Ticks.step(context.precision()),
+        settings.roundingMs() * Ticks.MS,
+        settings.repeatMs() * Ticks.MS,
+        context.variablesMax());
   }
 
   Subscription subscription() {

@@ -1,19 +1,21 @@
 package io.sluice.datanode.collector;
 
-import io.sluice.common.value.Quality;
 import io.sluice.datanode.collector.config.CollectorSettings;
-import io.sluice.datanode.collector.core.Batch;
-import io.sluice.datanode.collector.core.ClockOffsets;
 import io.sluice.datanode.collector.core.Notification;
 import io.sluice.datanode.collector.core.Reading;
 import io.sluice.datanode.collector.core.Subscription;
 import io.sluice.datanode.collector.core.Ticks;
-import io.sluice.datanode.collector.core.Variable;
 import io.sluice.datanode.collector.port.ServerException;
 import io.sluice.datanode.collector.port.ServerSession;
+import io.sluice.datanode.collector.search.Found;
+import io.sluice.datanode.collector.search.SearchResult;
+import io.sluice.datanode.collector.search.VariableSearch;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,9 +23,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.apache.tsfile.enums.TSDataType;
+import java.util.stream.IntStream;
 
 /**
  * Keeps the items of a subscription equal to the selected variables of its server, without
@@ -36,22 +36,29 @@ final class MonitoredItems {
   static final Subscription.Timing TIMING =
       new Subscription.Timing(Ticks.SECOND, 5 * Ticks.SECOND, BUFFER);
 
+  private static final int VALUES_PER_MESSAGE = 5_000;
+
+  /** A backlog of full arrays must fit into a message and into the heap. */
+  private static final int ARRAYS_PER_MESSAGE = 400;
+
   private static final long QUEUE_SIZE_MIN = 100;
-  private static final long SEARCH_INTERVAL_MS = 600_000;
+  static final long SEARCH_INTERVAL_MS = 600_000;
   private static final long RETRY_MS_FIRST = 2_000;
   private static final long RETRY_MS_MAX = 60_000;
-  private static final Set<TSDataType> NUMERIC =
-      Set.of(TSDataType.INT32, TSDataType.INT64, TSDataType.FLOAT, TSDataType.DOUBLE);
 
   private final CollectorContext context;
   private final ServerSession server;
   private final Ledger ledger;
   private final Units units;
+  private final ItemEnds ends;
 
   private CollectorSettings settings;
 
   /** Null unless a search is running. */
-  private CompletableFuture<VariableSearch.Result> search;
+  private CompletableFuture<SearchResult> search;
+
+  /** The settled time at the start of the latest search. */
+  private long searchedFrom;
 
   private long searchAtMs = Long.MIN_VALUE;
   private long retryMs = RETRY_MS_FIRST;
@@ -68,6 +75,7 @@ final class MonitoredItems {
     this.server = server;
     this.ledger = ledger;
     this.units = units;
+    this.ends = new ItemEnds(context, server.addressSpace(), ledger.recorder);
   }
 
   /** Searches again, and no longer expects the variables that have disappeared. */
@@ -89,27 +97,34 @@ final class MonitoredItems {
           reading.defect() == null ? null : ledger.subscription().items().get(reading.handle());
       if (item != null) {
         context.status().rejectedValue(item.variable(), reading.defect().cause());
-        if (reading.defect() == Reading.Defect.REMOVED) {
-
+        // Its values could make a message too large for the other variables.
+        boolean tooLong = reading.defect() == Reading.Defect.ARRAY && item.elements() == 0;
+        if (tooLong) {
+          context.oversized().add(item.variable(), reading.defect());
+        }
+        if (tooLong || reading.defect() == Reading.Defect.REMOVED) {
           searchSoon();
         }
       }
     }
   }
 
-  VariableSearch.Result find(CollectorSettings wanted) throws ServerException {
-    return VariableSearch.run(server.addressSpace(), wanted, context.variablesMax());
+  SearchResult find(CollectorSettings wanted, Optional<Subscription> previous)
+      throws ServerException {
+    return VariableSearch.run(server.addressSpace(), wanted, previous, context.variablesMax());
   }
 
   /** Starts a search in the background if one is due, and returns its result once it has ended. */
-  Optional<VariableSearch.Result> poll() {
+  Optional<SearchResult> poll() {
     if (search == null && context.clock().nowMs() >= searchAtMs) {
       CollectorSettings wanted = settings;
+      Optional<Subscription> previous = ledger.recorder.subscription();
+      searchedFrom = ledger.recorder.settled();
       search =
           CompletableFuture.supplyAsync(
               () -> {
                 try {
-                  return find(wanted);
+                  return find(wanted, previous);
                 } catch (ServerException e) {
                   throw new CompletionException(e);
                 }
@@ -131,10 +146,13 @@ final class MonitoredItems {
   }
 
   /** Creates a subscription, which is not saved yet. */
-  Subscription subscribe(VariableSearch.Result result, Subscription.Host host) throws IOException {
+  Subscription subscribe(SearchResult result, Subscription.Host host) throws IOException {
     context.oversized().reject(result);
-    ServerSession.Created created = server.subscribe(TIMING);
+    ServerSession.Created created =
+        server.subscribe(TIMING, valuesPerMessage(result.found().values()));
     Optional<Subscription> earlier = ledger.recorder.subscription();
+    List<Subscription.Item> before =
+        earlier.stream().flatMap(one -> one.items().values().stream()).toList();
     var empty =
         new Subscription(
             ledger.recorder.progress().generation() + 1,
@@ -142,29 +160,23 @@ final class MonitoredItems {
             host,
             settings.terms(),
             created.timing(),
+            created.sessionTimeout(),
             1,
             Map.of(),
-            earlier.map(Subscription::missing).orElse(Set.of()));
-    List<VariableSearch.Found> all = List.copyOf(result.found().values());
-    Subscription filled = add(empty.reserving(all.size(), host.namespaces()), all, result);
+            earlier.map(Subscription::memory).orElse(Subscription.Memory.NONE));
+    List<Found> all = List.copyOf(result.found().values());
+    Subscription filled = add(empty.reserving(all.size(), host.namespaces()), all, before, result);
     Set<String> present = filled.paths();
-    List<Variable> gone =
-        earlier.stream()
-            .flatMap(one -> one.items().values().stream())
-            .map(Subscription.Item::variable)
-            .filter(one -> !present.contains(one.path()))
-            .toList();
-    noteDeselected(gone.stream());
-    var marks = new Batch();
-    gone.forEach(
-        one ->
-            marks.samples().add(Batch.Sample.ofQuality(one, ledger.recorder.now(), Quality.STALE)));
-    write(marks);
-    return conclude(filled.with(filled.items(), union(filled.missing(), gone)), result);
+    List<Subscription.Item> gone =
+        before.stream().filter(item -> !present.contains(item.variable().path())).toList();
+    // A server that restarts may assign all its IDs anew.
+    boolean sameRun = earlier.filter(one -> host.isSameRun(one.host())).isPresent();
+    ends.mark(gone, sameRun ? before : List.of(), result);
+    return conclude(filled.with(filled.items(), missing(filled, gone, result)), result);
   }
 
   /** Applies a search to the running subscription. The clocks must just have been compared. */
-  void update(VariableSearch.Result result, Subscription.Host host) throws IOException {
+  void update(SearchResult result, Subscription.Host host) throws IOException {
     context.oversized().reject(result);
     Subscription before = ledger.subscription();
     Map<Integer, Subscription.Item> kept = new HashMap<>();
@@ -173,52 +185,27 @@ final class MonitoredItems {
         .items()
         .forEach(
             (handle, item) -> {
-              VariableSearch.Found found = result.found().get(item.variable().path());
+              String path = item.variable().path();
+              Found found = result.found().get(path);
               if (found != null && found.variable().equals(item.variable())) {
+                kept.put(handle, item.qualifiedBy(found.qualifier()));
+              } else if (found == null && result.isUnreadable(path) && result.selects(path)) {
                 kept.put(handle, item);
               } else {
                 removed.add(item);
               }
             });
-
-    noteDeselected(removed.stream().map(Subscription.Item::variable));
-    write(new Batch(List.of(), removed.stream().map(this::endOf).toList()));
-    Subscription reduced =
-        before.with(
-            kept,
-            union(before.missing(), removed.stream().map(Subscription.Item::variable).toList()));
+    ends.mark(removed, removed, result);
+    Subscription reduced = before.with(kept, missing(before, removed, result));
     Set<String> present = reduced.paths();
-    List<VariableSearch.Found> added =
+    List<Found> added =
         result.found().values().stream()
             .filter(one -> !present.contains(one.variable().path()))
             .toList();
     save(reduced.reserving(added.size(), host.namespaces()));
     server.unmonitor(before.id(), removed.stream().map(Subscription.Item::id).toList());
-    save(conclude(add(ledger.subscription(), added, result), result));
-  }
-
-  private void noteDeselected(Stream<Variable> ended) {
-    ended.filter(one -> !settings.nodes().selects(one.path())).forEach(context.series()::deselect);
-  }
-
-  /** A variable that is still selected may have failed at any time since the last search. */
-  private Batch.Hole endOf(Subscription.Item item) {
-    boolean selected = settings.nodes().selects(item.variable().path());
-    return new Batch.Hole(
-        item.variable(),
-        selected
-            ? Math.max(
-                item.since(), ledger.recorder.settled() - BUFFER - SEARCH_INTERVAL_MS * Ticks.MS)
-            : ledger.recorder.settled(),
-        ledger.recorder.now() + ClockOffsets.TOLERANCE);
-  }
-
-  private void write(Batch marks) throws IOException {
-    if (!marks.samples().isEmpty() || !marks.holes().isEmpty()) {
-      context
-          .status()
-          .stored(marks, context.series().write(marks, Optional.empty(), /* urgent= */ true));
-    }
+    save(conclude(add(ledger.subscription(), added, removed, result), result));
+    ledger.recorder.verified(searchedFrom);
   }
 
   private void save(Subscription changed) throws IOException {
@@ -228,55 +215,99 @@ final class MonitoredItems {
     }
   }
 
-  /** Creates items with the handles that were reserved last. */
+  /** Creates items with the handles that were reserved last. They succeed the ended ones. */
   private Subscription add(
-      Subscription subscription, List<VariableSearch.Found> variables, VariableSearch.Result result)
+      Subscription subscription,
+      List<Found> variables,
+      List<Subscription.Item> ended,
+      SearchResult result)
       throws ServerException {
     int first = subscription.nextHandle() - variables.size();
-    long sampling = settings.samplingMs() * Ticks.MS;
-    List<ServerSession.Request> requests = new ArrayList<>();
-    for (VariableSearch.Found found : variables) {
-      requests.add(
-          new ServerSession.Request(
-              first + requests.size(),
-              found.variable().nodeId(),
-              sampling,
-              Math.max(QUEUE_SIZE_MIN, BUFFER / sampling),
-              NUMERIC.contains(found.type()) ? settings.deadband() : 0));
-    }
-    List<ServerSession.Grant> grants = server.monitor(subscription.id(), requests);
+    List<ServerSession.Grant> grants = monitor(subscription.id(), first, variables);
+    Map<String, Integer> lengths = new HashMap<>();
+    ended.forEach(item -> lengths.put(item.variable().path(), item.elements()));
     Map<Integer, Subscription.Item> items = new HashMap<>(subscription.items());
+    long since = ledger.recorder.now();
     for (int i = 0; i < variables.size(); i++) {
-      Variable variable = variables.get(i).variable();
+      Found found = variables.get(i);
+      String path = found.variable().path();
       ServerSession.Grant grant = grants.get(i);
       if (grant.refusal() == null) {
         items.put(
             first + i,
             new Subscription.Item(
-                variable,
+                found.variable(),
                 grant.id(),
-                ledger.recorder.now(),
-                grant.sampling() > 0 ? grant.sampling() : sampling,
+                since,
+                grant.sampling() > 0 ? grant.sampling() : found.sampling(),
                 Math.max(1, grant.queueSize()),
-                0));
+                0,
+                found.qualifier(),
+                found.shape().isArray() ? lengths.getOrDefault(path, 0) : 0));
       } else {
-        result.rejected().put(variable.path(), "the server has refused it with " + grant.refusal());
+        result.rejected().put(path, "the server has refused it with " + grant.refusal());
       }
     }
-    Subscription grown = subscription.with(items, subscription.missing());
-    return items.size() == subscription.items().size() ? grown : keepUpWithQueues(grown);
-  }
-
-  /** Short queues must be emptied more often. */
-  private Subscription keepUpWithQueues(Subscription subscription) throws ServerException {
-    long half = subscription.buffer() / 2;
-    if (half >= subscription.timing().keepAlive()) {
+    if (items.size() == subscription.items().size()) {
       return subscription;
     }
-    return subscription.with(
-        server.modify(
-            subscription,
-            new Subscription.Timing(Math.min(half, TIMING.publishing()), half, BUFFER)));
+    Subscription.Memory memory = subscription.memory();
+    Subscription grown = subscription.with(items, memory.with(memory.lateness().withStart(since)));
+    // Short queues must be emptied more often.
+    long half = grown.buffer() / 2;
+    boolean hurries = half < grown.timing().keepAlive();
+    if (!hurries && valuesPerMessage(variables) == VALUES_PER_MESSAGE) {
+      return grown;
+    }
+    Subscription.Timing wanted =
+        hurries
+            ? new Subscription.Timing(Math.min(half, TIMING.publishing()), half, BUFFER)
+            : grown.timing();
+    return grown.with(
+        server.modify(grown, wanted, valuesPerMessage(result.found().values())),
+        grown.sessionTimeout());
+  }
+
+  private static int valuesPerMessage(Collection<Found> variables) {
+    return variables.stream().anyMatch(one -> one.shape().isArray())
+        ? ARRAYS_PER_MESSAGE
+        : VALUES_PER_MESSAGE;
+  }
+
+  /** A variable whose deadband is refused is collected without it. */
+  private List<ServerSession.Grant> monitor(
+      long subscription, int firstHandle, List<Found> variables) throws ServerException {
+    List<Integer> all = IntStream.range(0, variables.size()).boxed().toList();
+    List<ServerSession.Grant> grants =
+        new ArrayList<>(
+            server.monitor(
+                subscription,
+                all.stream()
+                    .map(
+                        i ->
+                            request(firstHandle + i, variables.get(i), variables.get(i).deadband()))
+                    .toList()));
+    List<Integer> refused =
+        all.stream()
+            .filter(i -> grants.get(i).refusal() != null && variables.get(i).deadband() > 0)
+            .toList();
+    Iterator<ServerSession.Grant> again =
+        server
+            .monitor(
+                subscription,
+                refused.stream().map(i -> request(firstHandle + i, variables.get(i), 0)).toList())
+            .iterator();
+    refused.forEach(i -> grants.set(i, again.next()));
+    return grants;
+  }
+
+  private static ServerSession.Request request(int handle, Found found, double deadband) {
+    return new ServerSession.Request(
+        handle,
+        found.variable().nodeId(),
+        found.sampling(),
+        Math.max(QUEUE_SIZE_MIN, BUFFER / found.sampling()),
+        deadband);
   }
 
   private void planSearch(boolean settled) {
@@ -284,27 +315,39 @@ final class MonitoredItems {
     retryMs = settled ? RETRY_MS_FIRST : Math.min(RETRY_MS_MAX, 2 * retryMs);
   }
 
-  private static Set<String> union(Set<String> paths, List<Variable> variables) {
-    return Stream.concat(paths.stream(), variables.stream().map(Variable::path))
-        .collect(Collectors.toSet());
+  private static Subscription.Memory missing(
+      Subscription subscription, List<Subscription.Item> ended, SearchResult result) {
+    Subscription.Memory memory = subscription.memory();
+    Set<String> missing = new HashSet<>(memory.missing());
+    ended.stream().filter(result::selects).forEach(item -> missing.add(item.variable().path()));
+    return new Subscription.Memory(missing, memory.identities(), memory.lateness());
   }
 
   /** Reports what is not collected, and plans the next search. */
-  private Subscription conclude(Subscription subscription, VariableSearch.Result result) {
-    Set<String> missing = new TreeSet<>(subscription.missing());
-
-    missing.removeAll(subscription.paths());
-    missing.removeIf(path -> forgetsMissing || !settings.nodes().selects(path));
+  private Subscription conclude(Subscription subscription, SearchResult result) {
+    Set<String> present = subscription.paths();
+    Set<String> missing = new TreeSet<>(subscription.memory().missing());
+    missing.removeAll(present);
+    missing.removeIf(
+        path -> (forgetsMissing && !result.isUnreadable(path)) || !result.selects(path));
     forgetsMissing = false;
-    missing.forEach(path -> result.rejected().putIfAbsent(path, Reading.Defect.REMOVED.cause()));
-    result
-        .unmatched()
-        .forEach(pattern -> result.rejected().putIfAbsent(pattern, VariableSearch.NO_MATCH));
-    context.status().subscribed(subscription, result.rejected());
-
-    planSearch(subscription.missing().isEmpty() && result.unmatched().isEmpty());
-
+    missing.stream()
+        .filter(path -> !result.isUnreadable(path))
+        .forEach(path -> result.rejected().putIfAbsent(path, Reading.Defect.REMOVED.cause()));
+    result.unmatched().forEach((entry, advice) -> result.rejected().putIfAbsent(entry, advice));
+    context.status().subscribed(Grants.of(subscription, result), result.rejected(), present);
+    // A server refuses items while another session occupies them.
+    planSearch(
+        missing.isEmpty() && !result.expectsMore() && present.containsAll(result.found().keySet()));
     units.found(result.found().values());
-    return subscription.with(subscription.items(), missing);
+    return subscription.with(
+        subscription.items(),
+        new Subscription.Memory(
+            missing,
+            result.identities(),
+            subscription
+                .memory()
+                .lateness()
+                .retaining(path -> present.contains(path) || missing.contains(path))));
   }
 }

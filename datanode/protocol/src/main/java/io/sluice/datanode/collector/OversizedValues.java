@@ -4,6 +4,8 @@ import io.sluice.datanode.collector.core.Reading;
 import io.sluice.datanode.collector.core.Variable;
 import io.sluice.datanode.collector.port.AddressSpace;
 import io.sluice.datanode.collector.port.ServerException;
+import io.sluice.datanode.collector.search.Found;
+import io.sluice.datanode.collector.search.SearchResult;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -37,6 +39,10 @@ final class OversizedValues {
     failures.set(0);
   }
 
+  void add(Variable variable, Reading.Defect defect) {
+    causes.put(variable.path(), defect.cause());
+  }
+
   void forget() {
     causes.clear();
   }
@@ -45,10 +51,11 @@ final class OversizedValues {
    * Reads the likely culprits after one failure, and all variables after more. No subscription may
    * be running.
    */
-  void probe(VariableSearch.Result search, AddressSpace space) throws ServerException {
+  void probe(SearchResult search, AddressSpace space) throws ServerException {
     Map<String, Integer> sizes = new HashMap<>();
-    for (VariableSearch.Found found : search.found().values()) {
-      if (failures.get() > (UNBOUNDED.contains(found.type()) ? 0 : 1)
+    for (Found found : search.found().values()) {
+      if (failures.get()
+              > (found.shape().isArray() || UNBOUNDED.contains(found.shape().type()) ? 0 : 1)
           && !causes.containsKey(found.variable().path())) {
         sizes.put(found.variable().path(), size(found.variable(), space));
       }
@@ -67,7 +74,10 @@ final class OversizedValues {
 
   private int size(Variable variable, AddressSpace space) throws ServerException {
     try {
-      return Math.max(0, space.answerBytes(variable.nodeId()) - OVERHEAD_BYTES);
+      AddressSpace.Probe probe = space.probe(variable.nodeId());
+      return probe.defect() == Reading.Defect.TOO_LARGE
+          ? TOTAL_BYTES_MAX
+          : Math.max(0, probe.answerBytes() - OVERHEAD_BYTES);
     } catch (ServerException e) {
       if (e.kind() == ServerException.Kind.TOO_LARGE) {
         causes.put(variable.path(), Reading.Defect.TOO_LARGE.cause());
@@ -80,7 +90,7 @@ final class OversizedValues {
   }
 
   /** Moves the known culprits of a search to its rejected variables. */
-  void reject(VariableSearch.Result search) {
+  void reject(SearchResult search) {
     causes.forEach(
         (path, cause) -> {
           if (search.found().remove(path) != null) {

@@ -17,8 +17,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.enums.TSDataType;
@@ -32,12 +32,12 @@ record SampleReader(Session session) {
   List<Batch.Sample> marksOf(List<Batch.Hole> holes) throws StatusException {
     List<Batch.Sample> marks = new ArrayList<>();
     for (Batch.Hole hole : holes) {
-      hole.markAfter(previousPoint(hole), Ticks.step(session.precision())).ifPresent(marks::add);
+      marks.addAll(hole.marks(timesBefore(hole), Ticks.step(session.precision())));
     }
     return marks;
   }
 
-  private long previousPoint(Batch.Hole hole) throws StatusException {
+  private List<Long> timesBefore(Batch.Hole hole) throws StatusException {
     String sql =
         "SELECT "
             + SqlParser.spelling(hole.variable().quality())
@@ -45,16 +45,19 @@ record SampleReader(Session session) {
             + SqlParser.spelling(PathPattern.split(hole.variable().device()))
             + " WHERE time < "
             + timestamp(hole.until())
-            + " ORDER BY time DESC LIMIT 1";
-    var time = new AtomicLong(Ticks.NONE);
+            + " ORDER BY time DESC LIMIT "
+            + hole.depth();
+    List<Long> times = new ArrayList<>();
     try (Cursor cursor = (Cursor) session.execute(sql, Session.NO_TIMEOUT)) {
       cursor.read(
           block -> {
-            time.set(ticks(block.getTimeByIndex(0)));
+            for (int row = 0; row < block.getPositionCount(); row++) {
+              times.add(ticks(block.getTimeByIndex(row)));
+            }
             return block.getPositionCount();
           });
     }
-    return time.get();
+    return times;
   }
 
   /** Returns the sample at the last quality of each variable that has one. */
@@ -106,32 +109,36 @@ record SampleReader(Session session) {
             .distinct()
             .toList();
     TimeRange times = lookups.stream().map(this::timesOf).reduce(TimeRange.NONE, TimeRange::span);
+    int[] room = lookups.stream().mapToInt(StoredSamples.Lookup::limit).toArray();
     try (Cursor cursor = (Cursor) session.selectRows(paths, times, Session.NO_TIMEOUT)) {
       Map<String, ResultColumn> columns = new HashMap<>();
       cursor.columns().forEach(column -> columns.put(column.name(), column));
       cursor.read(
           block -> {
-            for (StoredSamples.Lookup lookup : lookups) {
-              collect(lookup, columns, block, samples);
+            for (int i = 0; i < room.length; i++) {
+              room[i] -= collect(lookups.get(i), room[i], columns, block, samples);
             }
-            return block.getPositionCount();
+            return IntStream.of(room).anyMatch(left -> left > 0) ? block.getPositionCount() : 0;
           });
     }
   }
 
-  private void collect(
+  /** Adds at most {@code room} samples, and returns their number. */
+  private int collect(
       StoredSamples.Lookup lookup,
+      int room,
       Map<String, ResultColumn> columns,
       TsBlock block,
       List<Batch.Sample> samples)
       throws StatusException {
+    int before = samples.size();
     // A column's name has no needless backquotes.
     List<PathPattern> names =
         LegalPath.patterns(List.of(lookup.variable().series(), lookup.variable().qualitySeries()));
     ResultColumn values = columns.get(names.get(0).toString());
     ResultColumn qualities = columns.get(names.get(1).toString());
     TimeRange times = timesOf(lookup);
-    for (int row = 0; row < block.getPositionCount(); row++) {
+    for (int row = 0; row < block.getPositionCount() && samples.size() - before < room; row++) {
       if (times.contains(block.getTimeByIndex(row))
           && valueOf(qualities, block, row) instanceof Number quality) {
         Object value = valueOf(values, block, row);
@@ -144,6 +151,7 @@ record SampleReader(Session session) {
                 quality.intValue()));
       }
     }
+    return samples.size() - before;
   }
 
   /** Returns null if the series does not exist or has no point in the row. */

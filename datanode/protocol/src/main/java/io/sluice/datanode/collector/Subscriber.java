@@ -7,11 +7,11 @@ import io.sluice.datanode.collector.core.EdgeClock;
 import io.sluice.datanode.collector.core.Notification;
 import io.sluice.datanode.collector.core.Progress;
 import io.sluice.datanode.collector.core.Recorder;
-import io.sluice.datanode.collector.core.StoredSamples;
 import io.sluice.datanode.collector.core.Subscription;
 import io.sluice.datanode.collector.core.Ticks;
 import io.sluice.datanode.collector.port.ServerException;
 import io.sluice.datanode.collector.port.ServerSession;
+import io.sluice.datanode.collector.search.SearchResult;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -84,6 +84,10 @@ final class Subscriber {
       ledger.commit();
     }
     if (!server.isResumed()) {
+      if (continues) {
+        recorder.change(ledger.subscription().with(ledger.subscription().timing(), 0));
+      }
+      server.endPredecessor();
       context.state().saveTicket(server.ticket());
     } else if (!continues) {
       return false;
@@ -98,7 +102,7 @@ final class Subscriber {
 
   private void subscribe() throws IOException {
     Subscription.Host searched = host;
-    VariableSearch.Result variables = items.find(settings);
+    SearchResult variables = items.find(settings, recorder.subscription());
     context.oversized().probe(variables, server.addressSpace());
     measure();
     long since = recorder.now();
@@ -128,6 +132,7 @@ final class Subscriber {
       changeDueMs = Math.min(changeDueMs, context.clock().nowMs() + CHANGE_WAIT_MS);
     }
     settings = fresh;
+    recorder.configure(ledger.options(fresh));
     items.reload(fresh);
   }
 
@@ -198,8 +203,7 @@ final class Subscriber {
   }
 
   private void take(Notification message) throws IOException {
-    List<StoredSamples.Lookup> lookups = recorder.lookups(message);
-    recorder.accept(message, lookups.isEmpty() ? List.of() : context.series().read(lookups), batch);
+    recorder.accept(message, context.series()::read, batch);
     items.observe(message);
     uncommitted = true;
     if (message.kind() != Notification.Kind.KEEP_ALIVE) {
@@ -220,7 +224,7 @@ final class Subscriber {
   }
 
   private void repeatValues() throws IOException {
-    OptionalLong due = recorder.dueRepetition(settings.repeatMs() * Ticks.MS);
+    OptionalLong due = recorder.dueRepetition();
     if (due.isPresent()) {
       recorder.repeat(
           due.getAsLong(), context.series().latest(recorder.reportingVariables()), batch);
@@ -256,7 +260,7 @@ final class Subscriber {
       throw lost("the settings have changed");
     }
     // Items are removed only when their queued values have arrived.
-    Optional<VariableSearch.Result> variables =
+    Optional<SearchResult> variables =
         isCaughtUp() && (received || !recorder.progress().gaps().isOpen())
             ? items.poll()
             : Optional.empty();

@@ -1,13 +1,15 @@
 package io.sluice.datanode.collector;
 
 import io.sluice.datanode.collector.core.Batch;
+import io.sluice.datanode.collector.core.Reading;
 import io.sluice.datanode.collector.core.Variable;
 import io.sluice.datanode.collector.port.SeriesStore;
+import io.sluice.datanode.collector.search.Found;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.stream.Collectors;
 
 /** Sets the unit of each series as soon as its first value has created it. */
 final class Units {
@@ -22,13 +24,14 @@ final class Units {
     this.background = background;
   }
 
-  void found(Collection<VariableSearch.Found> variables) {
-    Map<Variable, String> units =
-        variables.stream()
-            .filter(one -> !one.unit().isEmpty())
-            .collect(
-                Collectors.toConcurrentMap(
-                    VariableSearch.Found::variable, VariableSearch.Found::unit));
+  void found(Collection<Found> variables) {
+    Map<Variable, String> units = new ConcurrentHashMap<>();
+    for (Found one : variables) {
+      int series = one.shape().isArray() ? Reading.ELEMENTS_MAX : 1;
+      for (int i = 0; i < series && !one.unit().isEmpty(); i++) {
+        units.put(one.shape().isArray() ? one.variable().element(i) : one.variable(), one.unit());
+      }
+    }
     pending = units;
     if (!units.isEmpty()) {
       background.execute(() -> store.setUnits(Map.copyOf(units)).forEach(units::remove));

@@ -12,6 +12,8 @@ import io.sluice.datanode.collector.core.Batch;
 import io.sluice.datanode.collector.core.StoredSamples;
 import io.sluice.datanode.collector.core.Ticks;
 import io.sluice.datanode.collector.core.Variable;
+import io.sluice.datanode.collector.port.AddressSpace;
+import io.sluice.datanode.collector.search.Found;
 import io.sluice.datanode.ingest.IngestThreads;
 import io.sluice.datanode.lineprotocol.LinePaths;
 import io.sluice.datanode.routing.FakeRegionAccess;
@@ -172,8 +174,10 @@ class CollectedSeriesTest {
               scans.incrementAndGet();
               task.run();
             });
-    List<VariableSearch.Found> found =
-        List.of(new VariableSearch.Found(LEVEL, TSDataType.INT64, "mm"));
+    List<Found> found =
+        List.of(
+            new Found(
+                LEVEL, new AddressSpace.Shape(TSDataType.INT64, null, true, false), "mm", 1, 1, 0));
     units.found(found);
     write(valueOf(LEVEL));
     units.stored(valueOf(LEVEL));
@@ -202,5 +206,20 @@ class CollectedSeriesTest {
     assertThat(series.latest(List.of(LEVEL, oil, never)))
         .containsExactlyInAnyOrder(bad, valueOf(oil).samples().get(0));
     assertThat(series.latest(List.of())).isEmpty();
+  }
+
+  @Test
+  void aLookupReturnsOnlyItsEarliestPoints() throws Exception {
+    Variable element = LEVEL.element(0);
+    var batch = new Batch();
+    for (long i = 0; i < 5; i++) {
+      batch
+          .samples()
+          .add(new Batch.Sample(element, NOW + i * Ticks.MS, TSDataType.INT64, i, Quality.GOOD));
+    }
+    write(batch);
+
+    assertThat(series.read(List.of(new StoredSamples.Lookup(element, NOW, NOW + Ticks.SECOND, 2))))
+        .isEqualTo(batch.samples().subList(0, 2));
   }
 }

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.common.SimulationSize;
 import io.sluice.common.value.Quality;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -30,7 +33,10 @@ class CollectorSimulationTest {
                   random.nextBoolean(),
                   random.nextBoolean(),
                   random.nextBoolean(),
-                  random.nextBoolean()));
+                  random.nextBoolean()),
+              seed % 5 == 1 ? "rounding = 5s" : "");
+      plant.plc.publishingMsMin = seed % 3 == 1 ? 2_000 : 0;
+      plant.plc.keepAliveCyclesMin = seed % 4 == 1 ? 6 : 1;
       plant.reboots = seed % 2 == 0;
       plant.plc.publishErrorMs =
           seed % 7 == 0 && plant.plc.traits.queueSize() >= 30 ? 86_400_000 : 0;
@@ -41,9 +47,11 @@ class CollectorSimulationTest {
           .as(history)
           .filteredOn(change -> !plant.isInGap(change))
           .isEmpty();
-      assertThat(plant.missing(plant.plc.nowMs - 30_000, plant.plc.nowMs - 5_000))
-          .as(history)
-          .isEmpty();
+      if (plant.subscription().orElseThrow().neededSampling() == 0) {
+        assertThat(plant.missing(plant.plc.nowMs - 30_000, plant.plc.nowMs - 5_000))
+            .as(history)
+            .isEmpty();
+      }
       assertThat(plant.points(Quality.ONLINE).lastEntry().getValue()).as(history).isEqualTo(true);
     }
   }
@@ -70,6 +78,79 @@ class CollectorSimulationTest {
                               && one.atMs() >= startMs
                               && one.atMs() < endMs)
                   .collect(Collectors.toMap(FakePlc.Change::atMs, FakePlc.Change::value)));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {4_000, 40_000, 300_000, 7_200_000})
+  void aLateValueHasItsSourceTimeOrLiesInAGap(long lagMs) throws Exception {
+    for (int seed = 0; seed < SEEDS / 4; seed++) {
+      var random = new SplittableRandom(seed);
+      var plant =
+          new SimulatedPlant(
+              new FakePlc.Traits(
+                  List.of(1, 5, 600).get(seed % 3),
+                  1_000,
+                  random.nextBoolean(),
+                  random.nextBoolean(),
+                  random.nextBoolean(),
+                  true),
+              seed % 2 == 0 ? "repeat = 1m" : "");
+      plant.plc.lagsMs.put("fast", lagMs);
+      plant.plc.change("fast");
+      long startMs =
+          run(
+              plant,
+              random,
+              () -> {
+                if (random.nextInt(6) == 0) {
+                  plant.plc.restart();
+                } else {
+                  outage(plant, random, random.nextInt(20_000));
+                }
+              });
+      Set<FakePlc.Change> missing = Set.copyOf(plant.missing(0, Long.MAX_VALUE));
+
+      assertThat(plant.plc.changes)
+          .as("seed " + seed)
+          .filteredOn(
+              one ->
+                  one.variable().equals("fast")
+                      && one.atMs() + lagMs >= startMs
+                      && one.atMs() + lagMs < plant.plc.nowMs - 5_000)
+          .filteredOn(one -> !Objects.equals(plant.points("fast").get(one.atMs()), one.value()))
+          .filteredOn(
+              one ->
+                  !plant.isInGap(one)
+                      && (missing.contains(one) || one.atMs() + lagMs > plant.plc.nowMs - 100_000))
+          .isEmpty();
+      assertThat(plant.points("fast").values().stream().map(Long.class::cast).distinct().toList())
+          .as("seed " + seed)
+          .isSorted();
+    }
+  }
+
+  @Test
+  void roundingLosesNoValue() throws Exception {
+    for (int seed = 0; seed < SEEDS / 2; seed++) {
+      var random = new SplittableRandom(seed);
+      var plant = new SimulatedPlant(FakePlc.Traits.CAPABLE, "rounding = " + (2 + seed % 9) + "s");
+      plant.plc.toggles = seed % 2 == 0;
+      long startMs = run(plant, random, () -> outage(plant, random, random.nextInt(5_000)));
+
+      NavigableMap<Long, Object> fast = plant.points("fast");
+      assertThat(plant.plc.changes)
+          .as("seed " + seed)
+          .filteredOn(
+              one ->
+                  one.variable().equals("fast")
+                      && one.atMs() >= startMs
+                      && one.atMs() < plant.plc.nowMs - 5_000)
+          .allMatch(
+              one ->
+                  plant.plc.toggles
+                      ? Objects.equals(fast.get(one.atMs()), one.atMs() / 1_000 % 2)
+                      : fast.containsValue(one.value()));
     }
   }
 

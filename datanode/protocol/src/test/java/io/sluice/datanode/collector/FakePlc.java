@@ -42,6 +42,23 @@ final class FakePlc {
   /** Whether the variables alternate between 0 and 1 instead. */
   boolean toggles;
 
+  /** How long after their source timestamps the server gets the values of some variables. */
+  final Map<String, Long> lagsMs = new HashMap<>();
+
+  /** The variables whose node IDs have been reassigned. Any other has its name as its ID. */
+  final Map<String, String> nodeIds = new HashMap<>();
+
+  /** The values of the variables that are arrays. */
+  final Map<Change, List<Long>> arrays = new HashMap<>();
+
+  // What the server grants.
+  long samplingMsMin;
+  long publishingMsMin;
+  int keepAliveCyclesMin = 1;
+  long sessionTimeoutMs = 600_000;
+  int itemsMax = Integer.MAX_VALUE;
+  boolean refusesDeadbands;
+
   long startMs = nowMs;
   int namespace = 1;
   long subscriptionIds;
@@ -58,7 +75,7 @@ final class FakePlc {
     static final Traits CAPABLE = new Traits(600, 7, true, true, true, true);
   }
 
-  /** A value, with the true time and the server's time of its appearance. */
+  /** A value, with the true time and the server's time of its appearance at its source. */
   record Change(String variable, long value, long atMs, long sourceTime) {}
 
   /** A session. Its feed is null unless it has a subscription. */
@@ -71,7 +88,7 @@ final class FakePlc {
   /** A monitored item. */
   static final class Item {
     final Deque<Change> queue = new ArrayDeque<>();
-    String variable;
+    String nodeId;
     Change sampled;
     boolean overflow;
     boolean removed;
@@ -84,18 +101,19 @@ final class FakePlc {
     final Map<Long, Notification> unacknowledged = new HashMap<>();
     private final Deque<Reading> round = new ArrayDeque<>();
     Subscription.Timing timing;
+    int valuesPerMessage;
     boolean frozen;
     private long number = 1;
     private long sentAtMs = nowMs;
 
     void sample(Item item) {
-      Change present = variables.get(item.variable);
+      Change present = variables.get(variableOf(item.nodeId));
       if (item.removed || Objects.equals(present, item.sampled)) {
         return;
       }
       item.removed = present == null;
       item.sampled = present;
-      item.queue.add(item.removed ? new Change(item.variable, 0, nowMs, time()) : present);
+      item.queue.add(item.removed ? new Change(item.nodeId, 0, nowMs, time()) : present);
       if (item.queue.size() > traits.queueSize) {
         item.queue.remove();
         item.overflow = traits.flagsOverflow && traits.queueSize > 1;
@@ -118,11 +136,11 @@ final class FakePlc {
                 : new Reading(
                     handle,
                     TSDataType.INT64,
-                    toggles ? change.atMs / 1_000 % 2 : change.value,
+                    valueOf(change),
                     Quality.GOOD,
                     item.overflow,
-                    timestampOf(change),
-                    timestampOf(change),
+                    timestampOf(change.sourceTime),
+                    timestampOf(change.sourceTime + lagMs(change.variable) * Ticks.MS),
                     null));
         item.overflow = false;
       }
@@ -144,7 +162,7 @@ final class FakePlc {
       while (!round.isEmpty() && session.requests > 0) {
         List<Reading> readings =
             Stream.generate(round::remove)
-                .limit(Math.min(round.size(), traits.valuesPerMessage))
+                .limit(Math.min(round.size(), Math.min(valuesPerMessage, traits.valuesPerMessage)))
                 .toList();
         var message =
             new Notification(
@@ -179,14 +197,48 @@ final class FakePlc {
     return (nowMs + clockErrorMs) * Ticks.MS;
   }
 
-  private long timestampOf(Change change) {
-    return resolutionMs == 0
-        ? Ticks.NONE
-        : change.sourceTime - change.sourceTime % (resolutionMs * Ticks.MS);
+  private long timestampOf(long time) {
+    return resolutionMs == 0 ? Ticks.NONE : time - time % (resolutionMs * Ticks.MS);
+  }
+
+  private Object valueOf(Change change) {
+    if (arrays.containsKey(change)) {
+      return arrays.get(change);
+    }
+    return toggles ? change.atMs / 1_000 % 2 : change.value;
+  }
+
+  long lagMs(String variable) {
+    return lagsMs.getOrDefault(variable, 0L);
+  }
+
+  /** Returns an empty text for an unknown ID. */
+  String variableOf(String nodeId) {
+    return variables.keySet().stream()
+        .filter(name -> idOf(name).equals(nodeId))
+        .findAny()
+        .orElse("");
+  }
+
+  String idOf(String variable) {
+    return "ns=" + namespace + ";s=" + nodeIds.getOrDefault(variable, variable);
+  }
+
+  Subscription.Timing revise(Subscription.Timing wanted) {
+    long publishing = Math.max(wanted.publishing(), publishingMsMin * Ticks.MS);
+    long cycles = Math.max(keepAliveCyclesMin, wanted.keepAlive() / wanted.publishing());
+    return new Subscription.Timing(publishing, cycles * publishing, wanted.lifetime());
+  }
+
+  void setArray(String variable, List<Long> elements) {
+    change(variable);
+    arrays.put(variables.get(variable), elements);
   }
 
   void change(String variable) {
-    var change = new Change(variable, changes.size() + 1L, nowMs, time());
+    long atMs = nowMs - lagMs(variable);
+    var change =
+        new Change(variable, changes.size() + 1L, atMs, time() - lagMs(variable) * Ticks.MS);
     changes.add(change);
     variables.put(variable, change);
   }

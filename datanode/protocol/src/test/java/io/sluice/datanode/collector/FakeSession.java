@@ -9,10 +9,11 @@ import io.sluice.datanode.collector.port.AddressSpace;
 import io.sluice.datanode.collector.port.ServerException;
 import io.sluice.datanode.collector.port.ServerSession;
 import io.sluice.sync.sender.net.Feed;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.apache.tsfile.enums.TSDataType;
 
 /** A connection to a {@link FakePlc}. Any request, and any answer, can meet a fault. */
@@ -78,7 +79,19 @@ final class FakeSession implements ServerSession, AddressSpace {
   }
 
   @Override
-  public List<List<Child>> children(List<String> nodeIds) throws ServerException {
+  public List<String> namespaces() {
+    return IntStream.rangeClosed(0, plc.namespace)
+        .mapToObj(index -> index == plc.namespace ? "urn:plc" : "urn:library" + index)
+        .toList();
+  }
+
+  @Override
+  public void endPredecessor() {
+    // All sessions have the same login.
+  }
+
+  @Override
+  public List<Listing> children(List<String> nodeIds) throws ServerException {
     if (plant.refusesBrowsing) {
       throw new ServerException(ServerException.Kind.CONNECTION, "Bad_TooManyOperations");
     }
@@ -87,16 +100,31 @@ final class FakeSession implements ServerSession, AddressSpace {
             nodeIds.stream()
                 .map(
                     id ->
-                        plc.variables.keySet().stream()
-                            .filter(name -> id.equals(OBJECTS_ID))
-                            .map(name -> new Child(plc.namespace + ";" + name, name, true, false))
-                            .toList())
+                        plant.cannotList
+                            ? Listing.failed("Bad_NoCommunication")
+                            : variables(name -> id.equals(OBJECTS_ID)))
                 .toList());
   }
 
   @Override
+  public List<Listing> describe(List<String> nodeIds) {
+    return nodeIds.stream().map(id -> variables(name -> plc.idOf(name).equals(id))).toList();
+  }
+
+  private Listing variables(Predicate<String> names) {
+    return Listing.of(
+        plc.variables.keySet().stream()
+            .filter(names)
+            .map(name -> new Child(plc.idOf(name), name, "urn:plc", true, false))
+            .toList());
+  }
+
+  @Override
   public List<Shape> shapes(List<String> nodeIds) {
-    return Collections.nCopies(nodeIds.size(), new Shape(TSDataType.INT64, null));
+    return nodeIds.stream()
+        .map(id -> plc.arrays.containsKey(plc.variables.get(plc.variableOf(id))))
+        .map(isArray -> new Shape(TSDataType.INT64, null, true, isArray))
+        .toList();
   }
 
   @Override
@@ -105,33 +133,36 @@ final class FakeSession implements ServerSession, AddressSpace {
   }
 
   @Override
-  public int answerBytes(String nodeId) {
-    return 0;
+  public Probe probe(String nodeId) {
+    return new Probe(0, null);
   }
 
   @Override
   public Status status() throws ServerException {
     return call(
-        () ->
-            new Status(new Subscription.Host("url", plc.startMs, List.of("urn:plc")), plc.time()));
+        () -> new Status(new Subscription.Host("url", plc.startMs, namespaces()), plc.time()));
   }
 
   @Override
-  public Created subscribe(Subscription.Timing wanted) throws ServerException {
+  public Created subscribe(Subscription.Timing wanted, int valuesPerMessage)
+      throws ServerException {
     assertThat(session.feed).as("an earlier subscription of the session").isNull();
     return call(
         () -> {
           session.feed = plc.new Feed();
-          session.feed.timing = wanted;
-          return new Created(session.feed.id, wanted);
+          session.feed.timing = plc.revise(wanted);
+          session.feed.valuesPerMessage = valuesPerMessage;
+          return new Created(session.feed.id, session.feed.timing, plc.sessionTimeoutMs * Ticks.MS);
         });
   }
 
   @Override
-  public Subscription.Timing modify(Subscription subscription, Subscription.Timing wanted)
+  public Subscription.Timing modify(
+      Subscription subscription, Subscription.Timing wanted, int valuesPerMessage)
       throws ServerException {
-    feed().timing = wanted;
-    return call(() -> wanted);
+    feed().timing = plc.revise(wanted);
+    feed().valuesPerMessage = valuesPerMessage;
+    return call(() -> plc.revise(wanted));
   }
 
   @Override
@@ -161,13 +192,21 @@ final class FakeSession implements ServerSession, AddressSpace {
 
   private Grant grant(FakePlc.Feed feed, Request request) {
     var item = new FakePlc.Item();
-    item.variable = request.nodeId().replace(plc.namespace + ";", "");
-    if (!plc.variables.containsKey(item.variable)) {
+    item.nodeId = request.nodeId();
+    if (plc.variableOf(item.nodeId).isEmpty()) {
       return new Grant(0, 0, 0, "Bad_NodeIdUnknown");
+    } else if (feed.items.size() >= plc.itemsMax) {
+      return new Grant(0, 0, 0, "Bad_TooManyMonitoredItems");
+    } else if (plc.refusesDeadbands && request.deadband() > 0) {
+      return new Grant(0, 0, 0, "Bad_FilterNotAllowed");
     }
     assertThat(feed.items.put(request.handle(), item)).as("an item with the same handle").isNull();
     feed.sample(item);
-    return new Grant(request.handle(), request.sampling(), plc.traits.queueSize(), null);
+    return new Grant(
+        request.handle(),
+        Math.max(request.sampling(), plc.samplingMsMin * Ticks.MS),
+        plc.traits.queueSize(),
+        null);
   }
 
   @Override

@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.tsfile.enums.TSDataType;
 
 /**
@@ -41,6 +42,7 @@ final class SimulatedPlant implements SeriesStore, StateStore {
   long edgeErrorMs;
   long linkDownUntilMs;
   boolean refusesBrowsing;
+  boolean cannotList;
 
   /** Whether the machine of the edge restarts with its process. */
   boolean reboots = true;
@@ -73,9 +75,13 @@ final class SimulatedPlant implements SeriesStore, StateStore {
     restartEdge(0);
   }
 
+  /** All variables are selected, unless a line begins with NODES in capitals. */
   static CollectorSettings parse(String... lines) throws SettingsException {
     return CollectorsParser.parse(
-            "[plc]\nurl=opc.tcp://127.0.0.1\nsecurity=none\nnodes=Objects/**\npath=root.plc\n"
+            "[plc]\nurl=opc.tcp://127.0.0.1\nsecurity=none\npath=root.plc\n"
+                + (Stream.of(lines).anyMatch(line -> line.startsWith("NODES"))
+                    ? ""
+                    : "nodes=Objects/**\n")
                 + String.join("\n", lines))
         .get(0);
   }
@@ -180,9 +186,15 @@ final class SimulatedPlant implements SeriesStore, StateStore {
   public Map<Variable, String> write(Batch batch, Optional<Receipt> receipt, boolean urgent) {
     List<Batch.Sample> samples = new ArrayList<>();
     for (Batch.Hole hole : batch.holes()) {
-      Long previousMs = points(hole.variable().quality()).lowerKey(hole.until() / Ticks.MS);
-      hole.markAfter(previousMs == null ? Ticks.NONE : previousMs * Ticks.MS, Ticks.MS)
-          .ifPresent(samples::add);
+      List<Long> earlier =
+          points(nameOf(hole.variable().qualitySeries()))
+              .headMap(hole.until() / Ticks.MS, false)
+              .descendingKeySet()
+              .stream()
+              .limit(hole.depth())
+              .map(ms -> ms * Ticks.MS)
+              .toList();
+      samples.addAll(hole.marks(earlier, Ticks.MS));
     }
     samples.addAll(batch.samples());
     receipt.ifPresent(one -> points(Quality.SEQUENCE).put(one.time() / Ticks.MS, one.sequence()));
@@ -203,17 +215,22 @@ final class SimulatedPlant implements SeriesStore, StateStore {
     List<Batch.Sample> samples = new ArrayList<>();
     for (StoredSamples.Lookup lookup : lookups) {
       Variable variable = lookup.variable();
-      points(variable.quality())
+      points(nameOf(variable.qualitySeries()))
           .subMap(lookup.from() / Ticks.MS, lookup.until() / Ticks.MS + 1)
+          .entrySet()
+          .stream()
+          .limit(lookup.limit())
           .forEach(
-              (ms, quality) ->
-                  samples.add(
-                      new Batch.Sample(
-                          variable,
-                          ms * Ticks.MS,
-                          TSDataType.INT64,
-                          points(variable.measurement()).get(ms),
-                          (Integer) quality)));
+              quality -> {
+                Object value = points(nameOf(variable.series())).get(quality.getKey());
+                samples.add(
+                    new Batch.Sample(
+                        variable,
+                        quality.getKey() * Ticks.MS,
+                        value == null ? null : TSDataType.INT64,
+                        value,
+                        (Integer) quality.getValue()));
+              });
     }
     return samples;
   }
@@ -222,18 +239,23 @@ final class SimulatedPlant implements SeriesStore, StateStore {
   public List<Batch.Sample> latest(List<Variable> variables) {
     List<StoredSamples.Lookup> lookups = new ArrayList<>();
     for (Variable variable : variables) {
-      Optional.ofNullable(points(variable.quality()).lastEntry())
+      Optional.ofNullable(points(nameOf(variable.qualitySeries())).lastEntry())
           .map(last -> last.getKey() * Ticks.MS)
           .ifPresent(time -> lookups.add(new StoredSamples.Lookup(variable, time, time)));
     }
     return read(lookups);
   }
 
+  private static String nameOf(String series) {
+    return series.substring("root.plc.".length()).replace("`", "");
+  }
+
   private void store(Batch.Sample sample) {
     if (sample.type() != null) {
-      points(sample.variable().measurement()).put(sample.time() / Ticks.MS, sample.value());
+      points(nameOf(sample.variable().series())).put(sample.time() / Ticks.MS, sample.value());
     }
-    points(sample.variable().quality()).put(sample.time() / Ticks.MS, sample.quality());
+    points(nameOf(sample.variable().qualitySeries()))
+        .put(sample.time() / Ticks.MS, sample.quality());
   }
 
   @Override

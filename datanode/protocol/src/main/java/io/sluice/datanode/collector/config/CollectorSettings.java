@@ -8,21 +8,32 @@ import io.sluice.common.path.PathPattern;
  * @param path below which the series are stored
  * @param deadband 0 for none
  * @param repeatMs how often unchanged values are stored again; 0 for never
+ * @param roundingMs timestamps are rounded down to a multiple of this; 0 for none
  */
 public record CollectorSettings(
     String name,
     ServerAccess server,
-    NodePatterns nodes,
+    NodeSelection nodes,
     String path,
-    long samplingMs,
-    double deadband,
+    VariableSetting samplingMs,
+    VariableSetting deadband,
     long repeatMs,
+    long roundingMs,
     boolean usesSourceTime,
     boolean correctsClock) {
 
-  public CollectorSettings withNodes(NodePatterns others) {
+  public CollectorSettings withNodes(NodeSelection others) {
     return new CollectorSettings(
-        name, server, others, path, samplingMs, deadband, repeatMs, usesSourceTime, correctsClock);
+        name,
+        server,
+        others,
+        path,
+        samplingMs,
+        deadband,
+        repeatMs,
+        roundingMs,
+        usesSourceTime,
+        correctsClock);
   }
 
   /** Returns all series that the collector can write. */
@@ -32,6 +43,11 @@ public record CollectorSettings(
 
   /** Returns the settings that only a new subscription can change. */
   public String terms() {
-    return "sampling=" + samplingMs + " deadband=" + deadband;
+    return "sampling="
+        + (long) samplingMs.usual()
+        + samplingMs.fingerprint()
+        + " deadband="
+        + deadband.usual()
+        + deadband.fingerprint();
   }
 }

@@ -27,10 +27,10 @@ public final class CollectorsParser extends SectionFile {
   }
 
   /** Returns the patterns of a receiver's setting by the name of their collector. */
-  public static Map<String, NodePatterns> parseNodes(String text) throws SettingsException {
+  public static Map<String, NodeSelection> parseNodes(String text) throws SettingsException {
     var parser = new CollectorsParser(/* nodesOnly= */ true);
     parser.read(text);
-    Map<String, NodePatterns> nodes = new LinkedHashMap<>();
+    Map<String, NodeSelection> nodes = new LinkedHashMap<>();
     parser.collectors.forEach(one -> nodes.put(one.name(), one.nodes()));
     return nodes;
   }
@@ -48,7 +48,7 @@ public final class CollectorsParser extends SectionFile {
 
   @Override
   protected void set(String name, String value) {
-    if (nodesOnly && !name.equals(SectionBuilder.NODES)) {
+    if (nodesOnly && !SectionBuilder.keyOf(name).equals(SectionBuilder.NODES)) {
       throw new IllegalArgumentException(
           name
               + ": the cloud can set only nodes. The other settings belong in the edge's opcua.conf");
@@ -62,7 +62,7 @@ public final class CollectorsParser extends SectionFile {
       section.requireComplete();
     }
     CollectorSettings added = section.build();
-    if (added.nodes().included().isEmpty()) {
+    if (added.nodes().selectsNothing()) {
       throw new IllegalArgumentException("[" + added.name() + "] selects no nodes");
     }
     for (CollectorSettings earlier : collectors) {

@@ -2,7 +2,6 @@ package io.sluice.datanode.collector.config;
 
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -15,47 +14,25 @@ import java.util.regex.Pattern;
  */
 public record NodePatterns(Set<List<String>> included, Set<List<String>> excluded) {
   public static final String ROOT = "Objects";
-  public static final NodePatterns NONE = new NodePatterns(Set.of(), Set.of());
 
   private static final String ANY_LEVELS = "**";
-  private static final int PATTERNS_MAX = 10_000;
-  private static final int PATTERN_CHARS_MAX = 1_000;
+  private static final Set<List<String>> ALL = Set.of(List.of(), List.of(ANY_LEVELS));
   private static final Pattern SPECIAL = Pattern.compile("[\\\\/,*#]");
 
-  /** Parses lists of patterns with commas between them. Throws IllegalArgumentException. */
-  public static NodePatterns parse(List<String> lists) {
-    Set<List<String>> included = new LinkedHashSet<>();
-    Set<List<String>> excluded = new LinkedHashSet<>();
-    lists.stream()
-        .flatMap(list -> split(list, ',').stream())
-        .map(String::strip)
-        .filter(text -> !text.isEmpty())
-        .forEach(
-            text -> {
-              boolean excludes = text.startsWith("!");
-              (excludes ? excluded : included).add(levels(text.substring(excludes ? 1 : 0)));
-            });
-    if (included.size() + excluded.size() > PATTERNS_MAX) {
-      throw new IllegalArgumentException(
-          "there are more than " + PATTERNS_MAX + " patterns. Use wildcards");
-    }
-    return new NodePatterns(included, excluded);
-  }
+  private static final Pattern ESCAPED = Pattern.compile("\\\\(.)");
 
-  private static List<String> levels(String text) {
-    if (text.length() > PATTERN_CHARS_MAX) {
-      throw new IllegalArgumentException(
-          "a pattern is longer than " + PATTERN_CHARS_MAX + " characters");
-    }
+  /** Parses one pattern. Throws IllegalArgumentException. */
+  static List<String> levels(String text) {
     List<String> levels = split(text, '/');
     if (levels.size() < 2 || !levels.get(0).equals(ROOT) || levels.contains("")) {
       throw new IllegalArgumentException(
-          "'%s' is not a browse path such as Objects/Press/**".formatted(text));
+          "'%s' is not a browse path such as Objects/Press/**, or a node ID such as ns=3;i=1001. Write \\, for a comma within one"
+              .formatted(text));
     }
     return List.copyOf(levels.subList(1, levels.size()));
   }
 
-  private static List<String> split(String text, char separator) {
+  static List<String> split(String text, char separator) {
     List<String> parts = new ArrayList<>();
     int from = 0;
     for (int i = 0; i < text.length(); i += text.charAt(i) == '\\' ? 2 : 1) {
@@ -71,6 +48,23 @@ public record NodePatterns(Set<List<String>> included, Set<List<String>> exclude
   /** Returns a browse name as a level of a pattern or a path. */
   public static String escape(String name) {
     return SPECIAL.matcher(name).replaceAll("\\\\$0");
+  }
+
+  static String unescape(String text) {
+    return ESCAPED.matcher(text).replaceAll("$1");
+  }
+
+  /** Also includes this node and everything below it. */
+  public NodePatterns includingAll() {
+    return new NodePatterns(ALL, excluded);
+  }
+
+  public NodePatterns excludingAll() {
+    return new NodePatterns(included, ALL);
+  }
+
+  public NodePatterns withoutExclusions() {
+    return excluded.isEmpty() ? this : new NodePatterns(included, Set.of());
   }
 
   /** Returns the text of a whole pattern. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToDoubleFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -24,11 +25,13 @@ public final class SectionBuilder {
       Pattern.compile(
           "opc\\.tcp://([\\w.-]{1,253}|\\[[\\p{XDigit}:.]+])(?::(\\d{1,5}))?(/\\S{0,500})?");
   private static final Pattern FINGERPRINT = Pattern.compile("sha256(\\p{XDigit}{64})");
-  private static final Pattern DURATION = Pattern.compile("(\\d{1,7}) ?(ms|s|m|h)");
+  private static final Pattern DURATION = Pattern.compile("(\\d{1,7}) ?((?i:ms|s|h)|m)");
   private static final Pattern NUMBER = Pattern.compile("\\d{1,18}(\\.\\d{1,18})?");
   private static final Map<String, Long> UNITS =
       Map.of("ms", 1L, "s", 1_000L, "m", 60_000L, "h", 3_600_000L);
 
+  private static final Pattern SCOPED = Pattern.compile("(?i)(.{1,50}?) +for +(.*)");
+  private static final int RULES_MAX = 100;
   private static final int PORT_MAX = 65_535;
   private static final int PATH_CHARS_MAX = 255;
 
@@ -41,8 +44,9 @@ public final class SectionBuilder {
   private String user = "";
   private String passwordFile = "";
   private String path = "";
-  private long samplingMs = 1_000;
-  private double deadband;
+  private VariableSetting samplingMs = new VariableSetting(1_000, List.of());
+  private VariableSetting deadband = new VariableSetting(0, List.of());
+  private long roundingMs;
   private long repeatMs;
   private boolean usesSourceTime = true;
   private boolean correctsClock = true;
@@ -54,38 +58,77 @@ public final class SectionBuilder {
     this.name = name;
   }
 
-  public void set(String key, String value) {
+  /** Returns the name of a setting as the manual writes it. */
+  public static String keyOf(String written) {
+    return written.toLowerCase(Locale.ROOT).replace('-', '_');
+  }
+
+  public void set(String written, String text) {
+    String key = keyOf(written);
     try {
-      require(given.add(key) || key.equals(NODES), "it is set twice");
-      require(!value.isEmpty(), "the value is missing");
-      require(!value.startsWith("\"") && !value.startsWith("'"), "write the value without quotes");
+      require(!Quotes.remove(text).isEmpty(), "the value is missing");
       switch (key) {
-        case "url" -> url = url(value);
-        case "security" -> encrypted = isFirst(value, "encrypt", "none");
-        case "server_certificate" -> certificate = fingerprint(value);
-        case "user" -> user = value;
-        case "password_file" -> passwordFile = value;
         case NODES -> {
+          given.add(key);
           require(
-              !NodePatterns.parse(List.of(value)).equals(NodePatterns.NONE), "it has no pattern");
-          nodes.add(value);
+              !NodeSelection.parse(List.of(text)).equals(NodeSelection.parse(List.of())),
+              "it has no pattern");
+          nodes.add(text);
         }
-        case "path" -> path = path(value);
-        case "sampling" -> samplingMs = durationMs(value, "10ms", "1h", "250ms, 1s or 5m");
-        case "repeat" -> repeatMs = durationMs(value, "1m", "24h", "15m or 1h");
-        case "deadband" -> {
-          require(NUMBER.matcher(value).matches(), "it must be a number such as 0.5");
-          deadband = Double.parseDouble(value);
-        }
-        case "time" -> usesSourceTime = isFirst(value, "source", "server");
-        case "clock" -> correctsClock = isFirst(value, "edge", "server");
-        default ->
-            throw new IllegalArgumentException(
-                "unknown setting. Use url, security, server_certificate, user, password_file, nodes, path, sampling, deadband, repeat, time or clock");
+        case "sampling" ->
+            samplingMs =
+                change(
+                    key, samplingMs, text, one -> durationMs(one, "10ms", "1h", "250ms, 1s or 5m"));
+        case "deadband" -> deadband = change(key, deadband, text, SectionBuilder::number);
+        default -> setOnce(key, text);
       }
     } catch (IllegalArgumentException | StatusException e) {
-      throw new IllegalArgumentException(key + ": " + e.getMessage(), e);
+      given.add(key);
+      throw new IllegalArgumentException(written + ": " + e.getMessage(), e);
     }
+  }
+
+  private void setOnce(String key, String text) throws StatusException {
+    require(given.add(key), "it is set twice");
+    String value = Quotes.refuse(Quotes.remove(text));
+    switch (key) {
+      case "url" -> url = url(value);
+      case "security" -> encrypted = isFirst(value, "encrypt", "none");
+      case "server_certificate" -> certificate = fingerprint(value);
+      case "user" -> user = value;
+      case "password_file" -> passwordFile = value;
+      case "path" -> path = path(value);
+      case "repeat" -> repeatMs = durationMs(value, "1m", "24h", "15m or 1h");
+      case "rounding" -> roundingMs = durationMs(value, "10ms", "1m", "100ms or 1s");
+      case "time" -> usesSourceTime = isFirst(value, "source", "server");
+      case "clock" -> correctsClock = isFirst(value, "edge", "server");
+      default ->
+          throw new IllegalArgumentException(
+              "unknown setting. Use url, security, server_certificate, user, password_file, nodes, path, sampling, deadband, repeat, rounding, time or clock");
+    }
+  }
+
+  /** Applies {@code VALUE} or {@code VALUE for PATTERNS}. */
+  private VariableSetting change(
+      String key, VariableSetting setting, String text, ToDoubleFunction<String> parser) {
+    Matcher parts = SCOPED.matcher(Quotes.remove(text));
+    if (!parts.matches()) {
+      require(given.add(key), "it is set twice. For some variables, add: for PATTERN");
+      return new VariableSetting(parser.applyAsDouble(Quotes.remove(text)), setting.exceptions());
+    }
+    NodeSelection selected = NodeSelection.parse(List.of(parts.group(2)));
+    require(!selected.selectsNothing(), "it has no pattern after for");
+    require(
+        setting.exceptions().size() < RULES_MAX,
+        "it has more than " + RULES_MAX + " lines. List several patterns in one");
+    return setting.with(
+        new VariableSetting.Rule(
+            parser.applyAsDouble(Quotes.remove(parts.group(1))), selected, parts.group(2)));
+  }
+
+  private static double number(String value) {
+    require(NUMBER.matcher(value).matches(), "it must be a number such as 0.5");
+    return Double.parseDouble(value);
   }
 
   /** Throws if a setting is missing. One with a wrong value counts as present. */
@@ -104,15 +147,16 @@ public final class SectionBuilder {
         "user and password_file must be set together");
     require(
         repeatMs == 0 || correctsClock,
-        "repeat cannot be combined with clock = server, because a repeated value could hide one that arrives late");
+        "repeat cannot be combined with clock = server, because a repeated value could hide one that arrives late. Remove repeat");
     return new CollectorSettings(
         name,
         new ServerAccess(url, encrypted, certificate, user, passwordFile),
-        NodePatterns.parse(nodes),
+        NodeSelection.parse(nodes),
         path,
         samplingMs,
         deadband,
         repeatMs,
+        roundingMs,
         usesSourceTime,
         correctsClock);
   }
@@ -149,7 +193,9 @@ public final class SectionBuilder {
 
   private static long millis(String duration) {
     Matcher parts = DURATION.matcher(duration);
-    return parts.matches() ? Long.parseLong(parts.group(1)) * UNITS.get(parts.group(2)) : 0;
+    return parts.matches()
+        ? Long.parseLong(parts.group(1)) * UNITS.get(parts.group(2).toLowerCase(Locale.ROOT))
+        : 0;
   }
 
   private static boolean isFirst(String value, String first, String second) {

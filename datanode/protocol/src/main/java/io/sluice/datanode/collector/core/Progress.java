@@ -12,6 +12,7 @@ package io.sluice.datanode.collector.core;
  * @param trustedRun see {@link EdgeClock#trustedRun}
  * @param substitutedUntil the latest timestamp that a stored reading got in place of its own, or
  *     {@link Ticks#NONE}
+ * @param verifiedAt a search has shown that earlier values belong to their variables
  */
 public record Progress(
     long generation,
@@ -23,7 +24,8 @@ public record Progress(
     ClockOffsets offsets,
     Gaps gaps,
     long trustedRun,
-    long substitutedUntil) {
+    long substitutedUntil,
+    long verifiedAt) {
   public static final Progress NONE =
       new Progress(
           0,
@@ -35,6 +37,7 @@ public record Progress(
           ClockOffsets.NONE,
           Gaps.NONE,
           EdgeClock.NO_RUN,
+          Ticks.NONE,
           Ticks.NONE);
 
   /** Returns whether the server has had a backlog for more than a minute. */

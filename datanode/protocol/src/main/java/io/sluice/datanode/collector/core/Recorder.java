@@ -1,17 +1,14 @@
 package io.sluice.datanode.collector.core;
 
-import io.sluice.common.value.Quality;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeMap;
 
 /**
  * Turns the messages of a subscription into samples and gaps, so that every value that the server
@@ -29,16 +26,24 @@ public final class Recorder {
   /** A clock that goes back further was wrong before, and does not reach the stored points soon. */
   private static final long OVERLAP_MAX = 2 * 3_600 * Ticks.SECOND;
 
-  private final Options options;
+  /** A rare source must still find its lag in the delay, so that falls by about a second a day. */
+  private static final long DELAY_DECAY = Ticks.MS / 100;
+
+  private final Listener listener;
   private final Samples samples;
   private final EdgeClock edgeClock;
 
   /** When the latest messages were accepted. Each of them has made room for one request. */
   private final Deque<Long> acceptedAt = new ArrayDeque<>();
 
+  /** The paths of the variables with a long lag since the last search. */
+  private final Set<String> late = new HashSet<>();
+
   /** Null before the first one. */
   private Subscription subscription;
 
+  private Options options;
+  private int seriesCount;
   private long buffer;
   private long samplingDelay;
   private long generation;
@@ -50,17 +55,40 @@ public final class Recorder {
   private ClockOffsets offsets;
   private Gaps gaps;
   private long trustedRun;
+  private long verifiedAt;
   private long now = Ticks.NONE;
   private long repeatedAt = Ticks.NONE;
 
-  /** The rules for timestamps. {@code step} is the distance of two adjacent ones. */
-  public record Options(boolean usesSourceTime, boolean correctsClock, long step) {}
+  /**
+   * The rules for timestamps, and the limit of series.
+   *
+   * @param step the distance of two adjacent timestamps
+   * @param rounding 0 for none
+   * @param repeat how often unchanged values are stored again; 0 for never
+   */
+  public record Options(
+      boolean usesSourceTime,
+      boolean correctsClock,
+      long step,
+      long rounding,
+      long repeat,
+      int seriesMax) {}
 
   /** Learns what an operator should know. */
   public interface Listener {
     void overflowed(Variable variable);
 
     void retimed(Variable variable);
+
+    void late(Variable variable);
+
+    void rejectedValue(Variable variable, String cause);
+  }
+
+  /** Returns the stored points that some lookups ask for. */
+  @FunctionalInterface
+  public interface Series<E extends Exception> {
+    List<Batch.Sample> read(List<StoredSamples.Lookup> lookups) throws E;
   }
 
   private record PublishTime(long earliest, long latest) {}
@@ -73,7 +101,8 @@ public final class Recorder {
       Listener listener) {
     this.edgeClock = edgeClock;
     this.options = options;
-    samples = new Samples(options, listener, saved.substitutedUntil());
+    this.listener = listener;
+    samples = new Samples(saved.substitutedUntil());
     granted.ifPresent(this::change);
     generation = Math.max(saved.generation(), granted.map(Subscription::generation).orElse(0L));
     phase =
@@ -87,6 +116,7 @@ public final class Recorder {
     offsets = options.correctsClock() ? saved.offsets() : ClockOffsets.NONE;
     gaps = saved.gaps();
     trustedRun = saved.trustedRun();
+    verifiedAt = saved.verifiedAt();
   }
 
   public Progress progress() {
@@ -100,7 +130,13 @@ public final class Recorder {
         offsets,
         gaps,
         trustedRun,
-        samples.substitutedUntil());
+        samples.substitutedUntil(),
+        verifiedAt);
+  }
+
+  /** Applies options that treat the clocks as the present ones do. */
+  public void configure(Options changed) {
+    options = changed;
   }
 
   public Optional<Subscription> subscription() {
@@ -114,7 +150,27 @@ public final class Recorder {
 
   /** Returns the time before which no further value is expected. */
   public long settled() {
-    return confirmed - Math.max(delay, samplingDelay);
+    return confirmed - Math.max(delay, samplingDelay) - options.rounding();
+  }
+
+  /**
+   * Returns how much earlier than {@link #settled} the values of an item have been. Unlike its
+   * marks for lost values, this does not follow the other variables of its device.
+   */
+  public long lagOf(Subscription.Item item) {
+    Lateness.Lag lag = subscription.memory().lateness().byDevice().get(item.variable().device());
+    long all = subscription.lagOf(item, samplingDelay);
+    boolean own =
+        lag == null
+            || lag.witness().equals(item.variable().path())
+            || late.contains(item.variable().path());
+    return own ? all : all - lag.duration();
+  }
+
+  /** Records that a search which began at this {@link #settled} time has checked all items. */
+  public void verified(long time) {
+    verifiedAt = time;
+    late.clear();
   }
 
   public long nextNumber() {
@@ -192,13 +248,15 @@ public final class Recorder {
   public void begin(Subscription created, long since) {
     abandon();
     samples.retain(Set.of());
+    long lag = Math.min(ClockOffsets.TOLERANCE, Math.max(0, delay - samplingDelay));
     change(created);
+    delay = samplingDelay + lag;
     generation = created.generation();
     phase = Progress.Phase.INTACT;
     sequence = 0;
     confirmed = Math.min(since, now);
     roundStart = Ticks.NONE;
-    delay = samplingDelay;
+    verifiedAt = confirmed;
     gaps = gaps.extendBackTo(confirmed).extendTo(now);
   }
 
@@ -207,6 +265,8 @@ public final class Recorder {
     subscription = changed;
     buffer = changed.buffer();
     samplingDelay = changed.samplingDelay();
+    seriesCount =
+        changed.items().values().stream().mapToInt(item -> Math.max(1, item.elements())).sum();
     samples.retain(changed.items().keySet());
   }
 
@@ -217,36 +277,9 @@ public final class Recorder {
     sequence = nextNumber();
   }
 
-  /** Returns the stored points that {@link #accept} needs for the next message. */
-  public List<StoredSamples.Lookup> lookups(Notification message) {
-    long published = publishTime(message).latest;
-    var window =
-        new Samples.Window(settled(), confirmed, published, Math.max(now, published), offsets);
-    // After the clock has gone back, the stored points are no predecessors, and they lie in a gap.
-    if (gaps.lostUntil() > window.now() + ClockOffsets.TOLERANCE) {
-      return List.of();
-    }
-    Map<Integer, List<StoredSamples.Lookup>> byHandle = new LinkedHashMap<>();
-    for (Reading reading : message.readings()) {
-      if (samples.isFirst(reading) && subscription.items().containsKey(reading.handle())) {
-        byHandle.computeIfAbsent(
-            reading.handle(),
-            handle ->
-                samples.lookups(reading, subscription.items().get(handle).variable(), window));
-      }
-    }
-    return byHandle.values().stream().flatMap(List::stream).toList();
-  }
-
-  /**
-   * Adds the next message to a batch.
-   *
-   * @param stored the answer to {@link #lookups}
-   */
-  public void accept(Notification message, List<Batch.Sample> stored, Batch batch) {
-    if (!stored.isEmpty()) {
-      recall(message, stored);
-    }
+  /** Adds the next message to a batch. */
+  public <E extends Exception> void accept(Notification message, Series<E> series, Batch batch)
+      throws E {
     PublishTime published = publishTime(message);
     now = Math.max(now, published.latest);
     if (message.kind() != Notification.Kind.REPEATED) {
@@ -257,34 +290,16 @@ public final class Recorder {
     }
     if (roundStart == Ticks.NONE) {
       roundStart = published.earliest;
-      markPause(published.latest);
+      markPause(published.latest, message.kind());
     }
     if (message.kind() != Notification.Kind.KEEP_ALIVE) {
       sequence = message.number();
-      addReadings(message, published.latest, batch);
+      addReadings(message, published.latest, series, batch);
     }
     switch (message.kind()) {
       case KEEP_ALIVE, COMPLETE -> endRound();
       case FINAL -> abandon();
       case PARTIAL, REPEATED -> {}
-    }
-  }
-
-  private void recall(Notification message, List<Batch.Sample> stored) {
-    Map<Variable, NavigableMap<Long, Batch.Sample>> points = new HashMap<>();
-    // The mark of a hole is no reading, so a value may replace it.
-    stored.stream()
-        .filter(point -> point.quality() != Quality.STALE)
-        .forEach(
-            point ->
-                points
-                    .computeIfAbsent(point.variable(), first -> new TreeMap<>())
-                    .put(point.time(), point));
-    for (Reading reading : message.readings()) {
-      Subscription.Item item = subscription.items().get(reading.handle());
-      if (item != null && samples.isFirst(reading) && points.containsKey(item.variable())) {
-        samples.recall(reading.handle(), new StoredSamples(points.get(item.variable())));
-      }
     }
   }
 
@@ -302,13 +317,17 @@ public final class Recorder {
     return new PublishTime(corrected == Ticks.NONE ? Math.min(requested, latest) : latest, latest);
   }
 
-  /** A queue of one has no overflow flag, so a pause that is longer than the queues is a gap. */
-  private void markPause(long published) {
+  /**
+   * A full queue is recognized only within one message. Otherwise an overflow can pass without a
+   * sign, so a pause that is longer than the queues is a gap.
+   */
+  private void markPause(long published, Notification.Kind kind) {
+    boolean whole = kind == Notification.Kind.COMPLETE || kind == Notification.Kind.KEEP_ALIVE;
     if (published - confirmed > subscription.timing().lifetime()) {
       // The subscription would have expired, so the time has jumped.
       gaps = gaps.open(settled()).extendTo(published);
     } else if (published - confirmed
-        > Math.max(buffer, subscription.timing().keepAlive() * 3 / 2)) {
+        > Math.max(buffer, whole ? subscription.timing().keepAlive() * 3 / 2 : 0)) {
       gaps = gaps.open(settled()).extendTo(published - Math.max(0, buffer - samplingDelay));
     }
   }
@@ -326,48 +345,87 @@ public final class Recorder {
     }
   }
 
-  private void addReadings(Notification message, long published, Batch batch) {
-    // The server keeps an item with an unknown handle if a crash has followed its creation.
-    List<Reading> known =
-        message.readings().stream()
-            .filter(one -> subscription.items().containsKey(one.handle()))
-            .toList();
-    known.forEach(samples::count);
-    var window = new Samples.Window(settled(), confirmed, published, now, offsets);
-    Map<Integer, Subscription.Item> changed = new HashMap<>();
-    long lag = 0;
-    for (Reading reading : known) {
-      Subscription.Item item = subscription.items().get(reading.handle());
-      boolean initial =
-          (item.firstMessage() == 0 || item.firstMessage() == message.number())
-              && samples.isFirstInMessage(reading);
-      long time = samples.add(reading, item, initial, window, batch);
-      if (item.firstMessage() == 0) {
-        changed.putIfAbsent(reading.handle(), item.beginningIn(message.number()));
+  private <E extends Exception> void addReadings(
+      Notification message, long published, Series<E> series, Batch batch) throws E {
+    MessageValues values =
+        MessageValues.of(
+            message, subscription, samplingDelay, Math.max(0, options.seriesMax() - seriesCount));
+    values
+        .withoutRoom()
+        .forEach(one -> listener.rejectedValue(one, Reading.Defect.NO_ROOM.cause()));
+    boolean undated = message.kind() == Notification.Kind.REPEATED && published == confirmed;
+    long pause = undated ? Long.MAX_VALUE : published - confirmed;
+    boolean losing =
+        phase != Progress.Phase.INTACT || (gaps.isOpen() && gaps.lostUntil() > gaps.offlineFrom());
+    var window =
+        new Window(
+            options,
+            settled(),
+            confirmed,
+            published,
+            pause,
+            now,
+            offsets,
+            gaps,
+            subscription.memory().lateness().starts(),
+            losing);
+    // After the clock has gone back, the stored points are no predecessors, and they lie in a gap.
+    if (gaps.lostUntil() <= now + ClockOffsets.TOLERANCE) {
+      recall(samples.questions(values.values(), window), window, series);
+    }
+    delay = Math.max(samplingDelay, delay - DELAY_DECAY);
+    Lateness lateness = subscription.memory().lateness();
+    for (ItemValue value : values.values()) {
+      Track.Placement placed = samples.add(value, window, batch);
+      if (value.initial() && gaps.isOpen()) {
+        gaps = gaps.extendTo(Math.min(placed.time(), now + ClockOffsets.TOLERANCE));
       }
-      if (reading.defect() == Reading.Defect.REMOVED) {
-        changed.put(reading.handle(), changed.getOrDefault(reading.handle(), item).orphaned());
+      if (window.overflowedBefore(value)) {
+        listener.overflowed(value.variable());
       }
-      // The clock of a source can differ from that of its server.
-      if (!initial) {
-        lag = time == Ticks.NONE ? lag : Math.max(lag, confirmed - time);
-      } else if (gaps.isOpen()) {
-        gaps = gaps.extendTo(Math.min(time, now + ClockOffsets.TOLERANCE));
+      if (placed.retimed()) {
+        listener.retimed(value.variable());
+      }
+      if (placed.lag() != Ticks.NONE) {
+        lateness = lateness.after(value.item().variable(), longLag(value, placed.lag()), now);
       }
     }
-    // It falls slowly, because a message need not have the slowest source.
-    delay = Math.max(samplingDelay + Math.min(lag, ClockOffsets.TOLERANCE), delay - 10 * Ticks.MS);
-    if (!changed.isEmpty()) {
-      subscription.items().forEach(changed::putIfAbsent);
-      subscription = subscription.with(changed, subscription.missing());
+    Subscription.Memory memory = subscription.memory().with(lateness);
+    if (!values.changed().isEmpty() || !memory.equals(subscription.memory())) {
+      subscription.items().forEach(values.changed()::putIfAbsent);
+      change(subscription.with(values.changed(), memory));
     }
   }
 
+  private <E extends Exception> void recall(
+      List<Samples.Question> questions, Window window, Series<E> series) throws E {
+    if (!questions.isEmpty()) {
+      samples.recall(
+          questions,
+          series.read(questions.stream().map(Samples.Question::lookup).toList()),
+          window);
+    }
+  }
+
+  /** Adds a short lag to the delay of the whole collector, and returns a long one. */
+  private long longLag(ItemValue value, long lag) {
+    if (2 * lag <= ClockOffsets.TOLERANCE) {
+      delay = Math.max(delay, samplingDelay + 2 * lag);
+      return 0;
+    }
+    late.add(value.variable().path());
+    if (lag > ClockOffsets.TOLERANCE && options.correctsClock()) {
+      listener.late(value.variable());
+    }
+    return lag;
+  }
+
   /**
-   * Returns the multiple of an interval at which unchanged values should now be stored again. It
+   * Returns the multiple of the interval at which unchanged values should now be stored again. It
    * lies so far back that no reading can still precede it, and outside of any gap.
    */
-  public OptionalLong dueRepetition(long interval) {
+  public OptionalLong dueRepetition() {
+    long interval = options.repeat();
     if (interval == 0
         || phase != Progress.Phase.INTACT
         || gaps.isOpen()
@@ -384,26 +442,37 @@ public final class Recorder {
   /** Returns the variables whose latest sample is their present state. */
   public List<Variable> reportingVariables() {
     return subscription.items().values().stream()
-        .filter(item -> item.firstMessage() != 0)
-        .map(Subscription.Item::variable)
-        .filter(variable -> !variable.nodeId().isEmpty())
+        .filter(item -> item.firstMessage() != 0 && !item.isOrphaned())
+        .flatMap(item -> item.series().stream())
         .toList();
   }
 
   /**
    * Adds those of the latest stored values that precede a {@linkplain #dueRepetition time} again at
-   * that time.
+   * that time, or at an earlier multiple if their source is late.
    */
-  public void repeat(long time, List<Batch.Sample> latest, Batch batch) {
-    repeatedAt = time;
-    samples.repeatedAt(time);
-    for (Batch.Sample one : latest) {
-      if (one.type() != null && one.time() < time) {
-        batch
-            .samples()
-            .add(new Batch.Sample(one.variable(), time, one.type(), one.value(), one.quality()));
-      }
-    }
+  public void repeat(long due, List<Batch.Sample> latest, Batch batch) {
+    repeatedAt = due;
+    Map<Variable, Batch.Sample> byVariable = new HashMap<>();
+    latest.forEach(one -> byVariable.put(one.variable(), one));
+    subscription
+        .items()
+        .forEach(
+            (handle, item) -> {
+              List<Variable> series = item.series();
+              for (int i = 0; i < series.size(); i++) {
+                var key = new ItemValue.Key(handle, item.elements() == 0 ? -1 : i);
+                long time = Ticks.floor(due - samples.lagOf(key), options.repeat());
+                Batch.Sample last = byVariable.get(series.get(i));
+                if (last != null
+                    && last.type() != null
+                    && last.time() < time
+                    && time > gaps.lostUntil()) {
+                  batch.samples().add(last.at(time));
+                  samples.repeatedAt(key, time);
+                }
+              }
+            });
   }
 
   /** Records that the marks of the saved progress are durable. */

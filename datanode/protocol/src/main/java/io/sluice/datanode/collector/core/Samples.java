@@ -1,29 +1,21 @@
 package io.sluice.datanode.collector.core;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
-import org.apache.tsfile.utils.Binary;
+import java.util.TreeMap;
 
-/**
- * Gives the readings of one subscription their timestamps, and marks where a queue has overflowed.
- * A reading gets a later timestamp than its predecessor, so that it replaces no point.
- *
- * <p>On a new connection, only the series know the predecessors. They can also hold the readings
- * themselves, if a crash has come between a write and its progress. A reading that equals the point
- * at its timestamp is therefore stored there again, unless a point with a <em>substitute</em>
- * timestamp may follow. In that case the server's timestamps are too coarse to identify a reading,
- * and the value may have returned. Any other reading follows the last point.
- */
+/** Keeps a {@link Track} for each series of a subscription, and tells it what is already stored. */
 final class Samples {
-  /** A longer value is not kept for a comparison. */
-  private static final int COMPARED_BYTES_MAX = 256;
+  /** Leaves room for the readings directly before a late one. */
+  private static final int LATE_POINTS_MAX = SeriesTail.PROVISIONAL_MAX + 28;
 
-  private final Recorder.Options options;
-  private final Recorder.Listener listener;
-  private final Map<Integer, Track> tracks = new HashMap<>();
+  private final Map<ItemValue.Key, Track> tracks = new HashMap<>();
 
   /** See {@link Progress#substitutedUntil}. */
   private long substitutedUntil;
@@ -31,27 +23,10 @@ final class Samples {
   /** Its value at the start of this connection. */
   private final long savedSubstitutedUntil;
 
-  /**
-   * The server has sampled the values of a message after {@code confirmed}, and their timestamps
-   * should follow {@code settled}.
-   */
-  record Window(long settled, long confirmed, long published, long now, ClockOffsets offsets) {}
+  /** A lookup for the series that needs it. */
+  record Question(ItemValue.Key key, StoredSamples.Lookup lookup) {}
 
-  /** The latest times of an item on this connection. */
-  private static final class Track {
-    long time = Ticks.NONE;
-    long serverTime = Ticks.NONE;
-
-    /** Null if it is unknown. */
-    Reading last;
-
-    int inMessage;
-    StoredSamples stored = StoredSamples.NONE;
-  }
-
-  Samples(Recorder.Options options, Recorder.Listener listener, long substitutedUntil) {
-    this.options = options;
-    this.listener = listener;
+  Samples(long substitutedUntil) {
     this.substitutedUntil = substitutedUntil;
     this.savedSubstitutedUntil = substitutedUntil;
   }
@@ -60,179 +35,79 @@ final class Samples {
     return substitutedUntil;
   }
 
-  /** Returns whether this is the first reading of its item on this connection. */
-  boolean isFirst(Reading reading) {
-    return !tracks.containsKey(reading.handle());
-  }
-
-  /** Returns the points that {@link #recall} needs before such a reading. */
-  List<StoredSamples.Lookup> lookups(Reading first, Variable variable, Window window) {
-    long own = plausibleTime(preferredTime(first), new Track(), window);
-    var recent =
-        new StoredSamples.Lookup(
-            variable,
-            Math.max(own, window.settled),
-            Math.max(own, window.now) + ClockOffsets.TOLERANCE);
-    return options.correctsClock() || own == Ticks.NONE || own >= window.settled
-        ? List.of(recent)
-        : List.of(recent, new StoredSamples.Lookup(variable, own, own));
-  }
-
-  /** Continues an item from its stored points. */
-  void recall(int handle, StoredSamples stored) {
-    var track = new Track();
-    track.stored = stored;
-    track.time = stored.lastUpTo(savedSubstitutedUntil);
-    tracks.put(handle, track);
-  }
-
-  /** Must precede {@link #add} for all readings of a message. */
-  void count(Reading reading) {
-    tracks.computeIfAbsent(reading.handle(), first -> new Track()).inMessage++;
-  }
-
-  /** Returns whether no reading of this item has been added from the present message. */
-  boolean isFirstInMessage(Reading reading) {
-    return tracks.get(reading.handle()).inMessage > 0;
-  }
-
-  /** Adds a reading to a batch, and returns its time, or NONE if it repeats its predecessor. */
-  long add(Reading reading, Subscription.Item item, boolean initial, Window window, Batch batch) {
-    Track track = tracks.get(reading.handle());
-    // Not every server sets the flag, so a full queue counts as an overflow too.
-    boolean overflow =
-        reading.overflow() || (item.queueSize() > 1 && track.inMessage >= item.queueSize());
-    track.inMessage = 0;
-    if (track.time > window.now + ClockOffsets.TOLERANCE && preferredTime(reading) <= window.now) {
-      // One timestamp from the future must not displace all later ones.
-      track.time = Ticks.NONE;
-      track.serverTime = Ticks.NONE;
-      track.stored = StoredSamples.NONE;
-    }
-    long own = plausibleTime(preferredTime(reading), track, window);
-    boolean repeats =
-        track.last == null
-            ? !initial && own <= track.time && track.stored.has(reading, track.time)
-            : repeats(reading, track.last);
-    if (!overflow && repeats) {
-      return Ticks.NONE;
-    }
-    long time = timeOf(reading, own, item, initial, track, window);
-    long lastStored = track.stored.lastUpTo(Long.MAX_VALUE);
-    if (time <= lastStored && !track.stored.has(reading, time)) {
-      track.time = Math.max(track.time, lastStored);
-      time = timeOf(reading, own, item, initial, track, window);
-    }
-    if (time > lastStored) {
-      track.stored = StoredSamples.NONE;
-    }
-    if (!initial && time != own) {
-      substituted(reading, item, track, time);
-    }
-    if (overflow) {
-      listener.overflowed(item.variable());
-      var hole = new Batch.Hole(item.variable(), Math.min(item.since(), window.settled), time);
-      if (track.time == Ticks.NONE) {
-        batch.holes().add(hole);
-      } else {
-        hole.markAfter(track.time, options.step()).ifPresent(batch.samples()::add);
+  /**
+   * Returns what {@link #recall} must learn before the values of a message are added: the recent
+   * points of a new track, and the points that follow a late value.
+   */
+  List<Question> questions(List<ItemValue> values, Window window) {
+    List<Question> questions = new ArrayList<>();
+    Map<ItemValue.Key, Long> askedFrom = new HashMap<>();
+    var blank = new Track();
+    for (ItemValue value : values) {
+      ItemValue.Key key = value.key();
+      Track track = tracks.getOrDefault(key, blank);
+      long own = track.ownTime(value.reading(), window);
+      long from = window.rounded(own) - SeriesTail.PROVISIONAL_MAX * window.step();
+      if (!track.tail.isUnknownFrom(from)) {
+        continue;
+      }
+      long until = Math.max(own, window.now()) + ClockOffsets.TOLERANCE;
+      if (!tracks.containsKey(key) && !askedFrom.containsKey(key)) {
+        long recent = Math.max(from, window.settled());
+        askedFrom.put(key, recent);
+        questions.add(new Question(key, new StoredSamples.Lookup(value.variable(), recent, until)));
+      }
+      if (track.mayKeep(value, own, window)
+          && !track.tail.hasReadingFrom(own)
+          && from < askedFrom.getOrDefault(key, Long.MAX_VALUE)) {
+        askedFrom.put(key, Ticks.NONE);
+        int limit = LATE_POINTS_MAX + value.count();
+        questions.add(
+            new Question(key, new StoredSamples.Lookup(value.variable(), from, until, limit)));
       }
     }
-    batch
-        .samples()
-        .add(
-            new Batch.Sample(
-                item.variable(), time, reading.type(), reading.value(), reading.quality()));
-    track.time = Math.max(track.time, time);
-    track.serverTime = Math.max(track.serverTime, reading.serverTime());
-    track.last =
-        reading.value() instanceof Binary bytes && bytes.getLength() > COMPARED_BYTES_MAX
-            ? null
-            : reading;
-    return time;
+    return questions;
   }
 
-  private static boolean repeats(Reading reading, Reading last) {
-    return reading.sourceTime() == last.sourceTime()
-        && reading.quality() == last.quality()
-        && Objects.equals(reading.value(), last.value());
-  }
-
-  private void substituted(Reading reading, Subscription.Item item, Track track, long time) {
-    substitutedUntil = Math.max(substitutedUntil, time);
-    // A change of quality can keep its timestamp, and some servers repeat all values after a
-    // reconnection.
-    if (track.time != Ticks.NONE
-        && preferredTime(reading) != Ticks.NONE
-        && reading.type() != null
-        && (track.last == null || track.last.quality() == reading.quality())) {
-      listener.retimed(item.variable());
+  void recall(List<Question> questions, List<Batch.Sample> answers, Window window) {
+    Map<String, NavigableMap<Long, Batch.Sample>> bySeries = new HashMap<>();
+    answers.forEach(
+        point ->
+            bySeries
+                .computeIfAbsent(point.variable().series(), first -> new TreeMap<>())
+                .put(point.time(), point));
+    for (Question question : questions) {
+      StoredSamples.Lookup lookup = question.lookup;
+      NavigableMap<Long, Batch.Sample> points =
+          bySeries.getOrDefault(lookup.variable().series(), Collections.emptyNavigableMap());
+      tracks
+          .computeIfAbsent(question.key, first -> Track.after(points, savedSubstitutedUntil))
+          .tail
+          .learn(
+              points.values(),
+              points.size() < lookup.limit() ? lookup.from() - 1 : Long.MAX_VALUE,
+              window);
     }
   }
 
-  /** Returns a reading's own time if that follows the track, and otherwise a substitute. */
-  private long timeOf(
-      Reading reading,
-      long own,
-      Subscription.Item item,
-      boolean initial,
-      Track track,
-      Window window) {
-    if (initial) {
-      return Math.max(Math.max(rounded(item.since()), own), track.time + options.step());
-    }
-    boolean known = track.time != Ticks.NONE;
-    long previous = known ? track.time : window.settled;
-    if (own > previous
-        || ((known || own > item.since()) && isLateOnPurpose(reading, own, track, window))) {
-      return own;
-    }
-    long time = plausibleTime(reading.serverTime(), track, window);
-    // The stored points are known completely only from the settled time on.
-    previous = track.last == null ? Math.max(previous, rounded(window.settled)) : previous;
-    return Math.max(
-        time == Ticks.NONE ? rounded(window.published) : time,
-        (known ? previous : rounded(window.confirmed)) + options.step());
+  Track.Placement add(ItemValue value, Window window, Batch batch) {
+    Track track =
+        tracks.compute(
+            value.key(),
+            (key, known) ->
+                known == null || known.isAheadOf(value.reading(), window) ? new Track() : known);
+    Track.Placement placed = track.add(value, window, batch);
+    substitutedUntil = Math.max(substitutedUntil, placed.substitute());
+    return placed;
   }
 
-  /** Without corrections, a gateway may deliver old values, as long as its own clock advances. */
-  private boolean isLateOnPurpose(Reading reading, long time, Track track, Window window) {
-    return !options.correctsClock()
-        && time != Ticks.NONE
-        && time != track.time
-        && (track.time == Ticks.NONE || !track.stored.points().containsKey(time))
-        && (track.last == null || reading.sourceTime() != track.last.sourceTime())
-        && (reading.serverTime() == Ticks.NONE
-            || (reading.serverTime() >= Math.max(track.serverTime, window.settled)
-                && rounded(reading.serverTime()) > time));
+  /** Returns how late the last value of a series was, as far as this connection knows. */
+  long lagOf(ItemValue.Key key) {
+    return tracks.containsKey(key) ? tracks.get(key).lastLag() : 0;
   }
 
-  private long preferredTime(Reading reading) {
-    return options.usesSourceTime() && reading.sourceTime() != Ticks.NONE
-        ? reading.sourceTime()
-        : reading.serverTime();
-  }
-
-  private long plausibleTime(long time, Track track, Window window) {
-    return rounded(
-        options.correctsClock()
-            ? window.offsets.correct(
-                time,
-                window.settled - ClockOffsets.TOLERANCE,
-                window.now + ClockOffsets.TOLERANCE,
-                Math.max(track.time, window.settled))
-            : time);
-  }
-
-  private long rounded(long time) {
-    return time == Ticks.NONE ? time : time - Math.floorMod(time, options.step());
-  }
-
-  /** The mark of a later overflow must follow the repeated values, or these would end its gap. */
-  void repeatedAt(long time) {
-    tracks.values().stream()
-        .filter(track -> track.time != Ticks.NONE)
-        .forEach(track -> track.time = Math.max(track.time, time));
+  void repeatedAt(ItemValue.Key key, long time) {
+    Optional.ofNullable(tracks.get(key)).ifPresent(track -> track.repeatedAt(time));
   }
 
   /** Forgets all times after the clock has gone back. */
@@ -243,6 +118,6 @@ final class Samples {
 
   /** Forgets the latest samples, except for those of some handles. */
   void retain(Set<Integer> handles) {
-    tracks.keySet().retainAll(handles);
+    tracks.keySet().removeIf(key -> !handles.contains(key.handle()));
   }
 }

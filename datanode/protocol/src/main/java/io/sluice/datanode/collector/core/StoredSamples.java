@@ -14,8 +14,16 @@ import java.util.Objects;
 public record StoredSamples(NavigableMap<Long, Batch.Sample> points) {
   static final StoredSamples NONE = new StoredSamples(Collections.emptyNavigableMap());
 
-  /** Asks for the points of a variable between two times, both included. */
-  public record Lookup(Variable variable, long from, long until) {}
+  /**
+   * Asks for the points of a variable between two times, both included.
+   *
+   * @param limit only so many of the earliest ones
+   */
+  public record Lookup(Variable variable, long from, long until, int limit) {
+    public Lookup(Variable variable, long from, long until) {
+      this(variable, from, until, Integer.MAX_VALUE);
+    }
+  }
 
   /** Returns the time of the last point up to a limit, or {@link Ticks#NONE}. */
   long lastUpTo(long limit) {
@@ -24,7 +32,11 @@ public record StoredSamples(NavigableMap<Long, Batch.Sample> points) {
 
   /** Returns whether storing a reading at a time would change nothing. */
   boolean has(Reading reading, long time) {
-    Batch.Sample point = points.get(time);
+    return isStoredAs(reading, points.get(time));
+  }
+
+  /** Returns whether a point, which may be null, has the value and the quality of a reading. */
+  static boolean isStoredAs(Reading reading, Batch.Sample point) {
     if (point == null || point.quality() != reading.quality()) {
       return false;
     }

@@ -31,6 +31,11 @@ public final class Ticks {
     return Math.floorDiv(timestamp, factor(precision)) * step(precision);
   }
 
+  /** Rounds down to a multiple of an interval. NONE stays NONE. */
+  static long floor(long time, long interval) {
+    return time == NONE ? time : time - Math.floorMod(time, interval);
+  }
+
   private static long factor(TimePrecision precision) {
     return Math.max(1, precision.perSecond() / SECOND);
   }

@@ -21,4 +21,9 @@ public record Variable(String path, String nodeId, String device, String measure
   public String qualitySeries() {
     return device + "." + quality();
   }
+
+  /** Returns an element of an array. It has the browse path of the array. */
+  public Variable element(int index) {
+    return new Variable(path, nodeId, series(), "`" + index + "`");
+  }
 }

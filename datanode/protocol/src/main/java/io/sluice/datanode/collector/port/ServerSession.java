@@ -14,8 +14,8 @@ public interface ServerSession extends AutoCloseable {
   /** The state of the server, and the time by its clock. */
   record Status(Subscription.Host host, long time) {}
 
-  /** A new subscription. */
-  record Created(long id, Subscription.Timing timing) {}
+  /** A new subscription, and the timeout of its session, which is 0 if unknown. */
+  record Created(long id, Subscription.Timing timing, long sessionTimeout) {}
 
   /** A monitored item to create. A deadband of 0 reports every change. */
   record Request(int handle, String nodeId, long sampling, long queueSize, double deadband) {}
@@ -36,10 +36,12 @@ public interface ServerSession extends AutoCloseable {
 
   Status status() throws ServerException;
 
-  Created subscribe(Subscription.Timing wanted) throws ServerException;
+  /** An array counts as one of the values of a message. */
+  Created subscribe(Subscription.Timing wanted, int valuesPerMessage) throws ServerException;
 
   /** Returns the timing that applies afterwards. */
-  Subscription.Timing modify(Subscription subscription, Subscription.Timing wanted)
+  Subscription.Timing modify(
+      Subscription subscription, Subscription.Timing wanted, int valuesPerMessage)
       throws ServerException;
 
   /** Takes a subscription from another session. Returns false if the server refuses. */
@@ -58,6 +60,12 @@ public interface ServerSession extends AutoCloseable {
 
   /** Returns an unacknowledged message, if the server still has it. */
   Optional<Notification> republish(long subscription, long number) throws ServerException;
+
+  /**
+   * Deletes the session of the ticket if it has another login, as far as possible. It would occupy
+   * the server until it expires.
+   */
+  void endPredecessor();
 
   /** Deletes the session and its subscription on the server, as far as possible. */
   void end();

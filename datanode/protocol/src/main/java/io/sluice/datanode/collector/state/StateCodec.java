@@ -3,6 +3,8 @@ package io.sluice.datanode.collector.state;
 import io.sluice.common.value.Fields;
 import io.sluice.datanode.collector.core.ClockOffsets;
 import io.sluice.datanode.collector.core.Gaps;
+import io.sluice.datanode.collector.core.Identities;
+import io.sluice.datanode.collector.core.Lateness;
 import io.sluice.datanode.collector.core.Progress;
 import io.sluice.datanode.collector.core.Subscription;
 import io.sluice.datanode.collector.core.Ticks;
@@ -45,7 +47,7 @@ final class StateCodec {
     for (boolean online : gaps.unwritten().values()) {
       out.writeBoolean(online);
     }
-    writeLongs(out, progress.trustedRun(), progress.substitutedUntil());
+    writeLongs(out, progress.trustedRun(), progress.substitutedUntil(), progress.verifiedAt());
   }
 
   static void write(DataOutput out, Subscription subscription) throws IOException {
@@ -55,7 +57,12 @@ final class StateCodec {
     Fields.writeTexts(out, subscription.host().namespaces());
     out.writeUTF(subscription.terms());
     Subscription.Timing timing = subscription.timing();
-    writeLongs(out, timing.publishing(), timing.keepAlive(), timing.lifetime());
+    writeLongs(
+        out,
+        timing.publishing(),
+        timing.keepAlive(),
+        timing.lifetime(),
+        subscription.sessionTimeout());
     out.writeInt(subscription.nextHandle());
     out.writeInt(subscription.items().size());
     for (Map.Entry<Integer, Subscription.Item> entry : subscription.items().entrySet()) {
@@ -68,8 +75,29 @@ final class StateCodec {
       }
       writeLongs(
           out, item.id(), item.since(), item.sampling(), item.queueSize(), item.firstMessage());
+      out.writeInt(item.qualifier());
+      out.writeInt(item.elements());
     }
-    Fields.writeTexts(out, subscription.missing());
+    write(out, subscription.memory());
+  }
+
+  private static void write(DataOutput out, Subscription.Memory memory) throws IOException {
+    Fields.writeTexts(out, memory.missing());
+    Fields.writeTexts(out, memory.identities().rivals());
+    Fields.writeTexts(out, memory.identities().secondPaths());
+    Map<String, Identities.Binding> bindings = memory.identities().bindings();
+    Fields.writeTexts(out, bindings.keySet());
+    for (Identities.Binding binding : bindings.values()) {
+      out.writeUTF(binding.nodeId());
+      out.writeUTF(binding.name());
+    }
+    Fields.writeTexts(out, memory.lateness().byDevice().keySet());
+    for (Lateness.Lag lag : memory.lateness().byDevice().values()) {
+      out.writeLong(lag.duration());
+      out.writeUTF(lag.witness());
+      out.writeLong(lag.seenAt());
+    }
+    writeList(out, memory.lateness().starts());
   }
 
   static Progress readProgress(DataInput in, int version) throws IOException {
@@ -89,7 +117,8 @@ final class StateCodec {
             readList(in),
             readMarks(in)),
         in.readLong(),
-        version == 1 ? Ticks.NONE : in.readLong());
+        version < 2 ? Ticks.NONE : in.readLong(),
+        version < 3 ? Ticks.NONE : in.readLong());
   }
 
   private static SortedMap<Long, Boolean> readMarks(DataInput in) throws IOException {
@@ -100,19 +129,34 @@ final class StateCodec {
     return marks;
   }
 
-  static Subscription readSubscription(DataInput in) throws IOException {
+  static Subscription readSubscription(DataInput in, int version) throws IOException {
     return new Subscription(
         in.readLong(),
         in.readLong(),
         new Subscription.Host(in.readUTF(), in.readLong(), readTexts(in)),
         in.readUTF(),
         new Subscription.Timing(in.readLong(), in.readLong(), in.readLong()),
+        version < 2 ? 0 : in.readLong(),
         in.readInt(),
-        readItems(in),
-        new TreeSet<>(readTexts(in)));
+        readItems(in, version),
+        new Subscription.Memory(
+            new TreeSet<>(readTexts(in)),
+            version < 2
+                ? Identities.NONE
+                : new Identities(
+                    new TreeSet<>(readTexts(in)),
+                    new TreeSet<>(readTexts(in)),
+                    readMap(in, one -> new Identities.Binding(one.readUTF(), one.readUTF()))),
+            version < 2
+                ? Lateness.NONE
+                : new Lateness(
+                    readMap(
+                        in, one -> new Lateness.Lag(one.readLong(), one.readUTF(), one.readLong())),
+                    readList(in))));
   }
 
-  private static Map<Integer, Subscription.Item> readItems(DataInput in) throws IOException {
+  private static Map<Integer, Subscription.Item> readItems(DataInput in, int version)
+      throws IOException {
     Map<Integer, Subscription.Item> items = new HashMap<>();
     for (int left = in.readInt(); left > 0; left--) {
       items.put(
@@ -123,9 +167,20 @@ final class StateCodec {
               in.readLong(),
               in.readLong(),
               in.readLong(),
-              in.readLong()));
+              in.readLong(),
+              version < 2 ? 0 : in.readInt(),
+              version < 2 ? 0 : in.readInt()));
     }
     return items;
+  }
+
+  private static <T> Map<String, T> readMap(DataInput in, Fields.Reader<T> values)
+      throws IOException {
+    Map<String, T> map = new HashMap<>();
+    for (String key : readTexts(in)) {
+      map.put(key, values.read(in));
+    }
+    return map;
   }
 
   private static void writeLongs(DataOutput out, long... numbers) throws IOException {

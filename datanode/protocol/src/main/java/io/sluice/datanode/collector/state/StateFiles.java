@@ -37,8 +37,8 @@ public final class StateFiles implements StateStore {
   private static final Logger LOG = LoggerFactory.getLogger(StateFiles.class);
   private static final String DIRECTORY = "collectors";
   private static final String PROGRESS = "progress";
-  private static final int PROGRESS_VERSION = 2;
-  private static final int SUBSCRIPTION_VERSION = 1;
+  private static final int PROGRESS_VERSION = 3;
+  private static final int SUBSCRIPTION_VERSION = 2;
   private static final int HEADER_BYTES = 2 * Integer.BYTES;
   private static final int BLOCK_BYTES = 4_096;
 
@@ -108,7 +108,7 @@ public final class StateFiles implements StateStore {
             read(subscriptionFile),
             0,
             SUBSCRIPTION_VERSION,
-            version -> StateCodec::readSubscription);
+            version -> in -> StateCodec.readSubscription(in, version));
     if ((latest.serial == 0 && blocks.length > 0)
         || (subscription.isEmpty() && Files.exists(subscriptionFile))) {
       LOG.warn(

@@ -28,7 +28,18 @@ class CollectorsParserTest {
         "deadband = -1 | line 6: deadband",
         "password = x | line 6: password: unknown setting",
         "path = root.other | line 6: path: it is set twice",
-        "nodes = ns=2;s=Force | is not a browse path",
+        "nodes = Press/Force | is not a browse path",
+        "nodes = ns=2;i=x | is not a node ID",
+        "nodes = ns=70000;i=1 | is not a node ID",
+        "nodes = ns=2;g=1-2-3-4-5 | is not a node ID",
+        "nodes = ns=2;i=1 as Press//Force | is not a name",
+        "URL = opc.tcp://other | line 6: URL: it is set twice",
+        "user = \"a\" \"b\" | quotes are ambiguous",
+        "user = \"a | quotes are ambiguous",
+        "user = \"\" | the value is missing",
+        "sampling = 1s for !Objects/a | it has no pattern after for",
+        "deadband = x for Objects/a | it must be a number",
+        "rounding = 2m | from 10ms to 1m",
         "server_certificate = sha256:12 | 64 hexadecimal digits",
         "user = reader | line 1: user and password_file",
         "[press1] | line 6: [press1] occurs twice",
@@ -68,6 +79,60 @@ class CollectorsParserTest {
         "Objects/a\\* | Objects/ab | false"
       })
   void patternsSelectBrowsePaths(String patterns, String path, boolean selected) {
-    assertThat(NodePatterns.parse(List.of(patterns)).selects(path)).isEqualTo(selected);
+    assertThat(NodeSelection.parse(List.of(patterns)).paths().selects(path)).isEqualTo(selected);
+  }
+
+  @Test
+  void keysHaveAnyLetterCaseAndValuesMayHaveQuotes() throws Exception {
+    String written =
+        """
+        [press1]
+        URL = "opc.tcp://127.0.0.1:4840"
+        Security = 'None'
+        NODES = "Objects/**", '!Objects/a b', !“Objects/c”
+        Nodes = 'ns=3;s="DB1"."x"' AS "Press/x"
+        Path = “root.line.press1”
+        User = "a reader"
+        Password-File = "C:\\pass word"
+        Sampling = "250MS" FOR "Objects/d"
+        """;
+
+    CollectorSettings settings = CollectorsParser.parse(written).get(0);
+
+    assertThat(settings)
+        .usingRecursiveComparison()
+        .ignoringFields("samplingMs.exceptions.text")
+        .isEqualTo(
+            CollectorsParser.parse(
+                    VALID
+                        + """
+                        nodes = !Objects/a b, !Objects/c, ns=3;s="DB1"."x" as Press/x
+                        user = a reader
+                        password_file = C:\\pass word
+                        sampling = 250ms for Objects/d
+                        """)
+                .get(0));
+    assertThat(settings.nodes().roots())
+        .containsExactly(
+            new NodeSelection.Root("ns=3;s=\"DB1\".\"x\"", List.of("Press", "x"), true));
+    assertThat(CollectorsParser.parseNodes("[a]\nNodes = \"i=85\"")).containsOnlyKeys("a");
+  }
+
+  @Test
+  void onlyAChangedRuleChangesTheTermsOfVersion050() throws Exception {
+    assertThat(CollectorsParser.parse(VALID + "rounding = 1s").get(0).terms())
+        .isEqualTo("sampling=1000 deadband=0.0");
+    assertThat(CollectorsParser.parse(VALID + "deadband = 1 for Objects/a").get(0).terms())
+        .isNotEqualTo(CollectorsParser.parse(VALID + "deadband = 1 for Objects/b").get(0).terms());
+  }
+
+  @Test
+  void theQuotesWithinAnIdProtectItsNames() {
+    assertThat(
+            NodeSelection.parse(
+                    List.of("ns=2;s=\"DB1\".\"gas as a.b\", i=5 as Objects/x, s=gas\\ as fuel"))
+                .roots())
+        .extracting(NodeSelection.Root::names)
+        .containsExactly(List.of("DB1", "gas as a.b"), List.of("x"), List.of("gas as fuel"));
   }
 }
