@@ -68,7 +68,7 @@ final class CollectorStatus implements Recorder.Listener {
   private Optional<String> interruption = Optional.empty();
 
   /** Empty before the first search. */
-  private Optional<Grants> grants = Optional.empty();
+  private Optional<GrantedTerms> grants = Optional.empty();
 
   private OptionalLong clockOffset = OptionalLong.empty();
   private long measuredAt = Ticks.NONE;
@@ -157,7 +157,7 @@ final class CollectorStatus implements Recorder.Listener {
   }
 
   synchronized void subscribed(
-      Grants granted, SortedMap<String, String> rejected, Set<String> paths) {
+      GrantedTerms granted, SortedMap<String, String> rejected, Set<String> paths) {
     rejected.entrySet().stream()
         .filter(one -> !rejectedVariables.containsKey(one.getKey()))
         .limit(VARIABLES_LOGGED)

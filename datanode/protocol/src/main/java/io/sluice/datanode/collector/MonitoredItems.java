@@ -169,7 +169,7 @@ final class MonitoredItems {
     Set<String> present = filled.paths();
     List<Subscription.Item> gone =
         before.stream().filter(item -> !present.contains(item.variable().path())).toList();
-    // A server that restarts may assign all its IDs anew.
+    // A server that restarts may reassign all its IDs.
     boolean sameRun = earlier.filter(one -> host.isSameRun(one.host())).isPresent();
     ends.mark(gone, sameRun ? before : List.of(), result);
     return conclude(filled.with(filled.items(), missing(filled, gone, result)), result);
@@ -335,7 +335,7 @@ final class MonitoredItems {
         .filter(path -> !result.isUnreadable(path))
         .forEach(path -> result.rejected().putIfAbsent(path, Reading.Defect.REMOVED.cause()));
     result.unmatched().forEach((entry, advice) -> result.rejected().putIfAbsent(entry, advice));
-    context.status().subscribed(Grants.of(subscription, result), result.rejected(), present);
+    context.status().subscribed(GrantedTerms.of(subscription, result), result.rejected(), present);
     // A server refuses items while another session occupies them.
     planSearch(
         missing.isEmpty() && !result.expectsMore() && present.containsAll(result.found().keySet()));

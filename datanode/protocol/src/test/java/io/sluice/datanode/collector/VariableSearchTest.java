@@ -230,12 +230,12 @@ class VariableSearchTest {
 
   @ParameterizedTest
   @CsvSource({"b:x, a:x, nsu=b;s=x", "x#2, x#1, nsu=a;s=x#2"})
-  void aVariableWithTheSameNameNeverGetsTheSeries(String owner, String twin, String id)
+  void aVariableWithTheSameNameNeverGetsTheSeries(String owner, String rival, String id)
       throws Exception {
     graph.add("Objects", owner);
     assertThat(collect()).containsExactly("x " + id);
 
-    graph.add("Objects", twin);
+    graph.add("Objects", rival);
     assertThat(collect()).containsExactly("x " + id);
     graph.namespaces = List.of("ua", "b", "new", "a");
     assertThat(collect()).containsExactly("x " + id);

@@ -1,9 +1,9 @@
 package io.sluice.datanode.collector.core;
 
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Values of one series may be missing before a reading.
@@ -40,11 +40,14 @@ record Loss(ItemValue value, long from) {
    * @param lastTime of the previous point of this connection, or NONE
    */
   void markUntil(long until, SeriesTail tail, long lastTime, Window window, Batch batch) {
-    boolean late = value.lag() > 0 || until < window.settled();
-    Set<Long> outdated = late ? window.restatements(from, until) : new HashSet<>();
     // A variable that is known to be late has no recent repetitions. Those of any other stay valid.
-    outdated.removeIf(
-        time -> tail.hasReadingFrom(time) || (until >= window.settled() && !window.startsAt(time)));
+    Set<Long> outdated =
+        window
+            .restatements(from, until)
+            .filter(time -> until < window.settled() || (value.lag() > 0 && window.startsAt(time)))
+            .filter(time -> !tail.hasReadingFrom(time))
+            .boxed()
+            .collect(Collectors.toSet());
     // An overflow can have discarded anything since the previous point.
     long start = value.followsOverflow() ? Math.min(from, value.item().since()) : from;
     var hole = new Batch.Hole(value.variable(), start, until, outdated);

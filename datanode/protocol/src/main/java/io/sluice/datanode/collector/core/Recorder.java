@@ -371,7 +371,7 @@ public final class Recorder {
             losing);
     // After the clock has gone back, the stored points are no predecessors, and they lie in a gap.
     if (gaps.lostUntil() <= now + ClockOffsets.TOLERANCE) {
-      recall(samples.questions(values.values(), window), window, series);
+      samples.recall(values.values(), window, series);
     }
     delay = Math.max(samplingDelay, delay - DELAY_DECAY);
     Lateness lateness = subscription.memory().lateness();
@@ -397,16 +397,6 @@ public final class Recorder {
     }
   }
 
-  private <E extends Exception> void recall(
-      List<Samples.Question> questions, Window window, Series<E> series) throws E {
-    if (!questions.isEmpty()) {
-      samples.recall(
-          questions,
-          series.read(questions.stream().map(Samples.Question::lookup).toList()),
-          window);
-    }
-  }
-
   /** Adds a short lag to the delay of the whole collector, and returns a long one. */
   private long longLag(ItemValue value, long lag) {
     if (2 * lag <= ClockOffsets.TOLERANCE) {
@@ -422,7 +412,7 @@ public final class Recorder {
 
   /**
    * Returns the multiple of the interval at which unchanged values should now be stored again. It
-   * lies so far back that no reading can still precede it, and outside of any gap.
+   * lies so far back that only a late reading can still precede it, and outside of any gap.
    */
   public OptionalLong dueRepetition() {
     long interval = options.repeat();
@@ -432,8 +422,7 @@ public final class Recorder {
         || roundStart != Ticks.NONE) {
       return OptionalLong.empty();
     }
-    long complete = settled() - 2 * ClockOffsets.TOLERANCE;
-    long time = complete - Math.floorMod(complete, interval);
+    long time = Ticks.floor(settled() - 2 * ClockOffsets.TOLERANCE, interval);
     return time > repeatedAt && time > gaps.lostUntil()
         ? OptionalLong.of(time)
         : OptionalLong.empty();

@@ -24,7 +24,7 @@ final class Samples {
   private final long savedSubstitutedUntil;
 
   /** A lookup for the series that needs it. */
-  record Question(ItemValue.Key key, StoredSamples.Lookup lookup) {}
+  private record Question(ItemValue.Key key, StoredSamples.Lookup lookup) {}
 
   Samples(long substitutedUntil) {
     this.substitutedUntil = substitutedUntil;
@@ -39,7 +39,7 @@ final class Samples {
    * Returns what {@link #recall} must learn before the values of a message are added: the recent
    * points of a new track, and the points that follow a late value.
    */
-  List<Question> questions(List<ItemValue> values, Window window) {
+  private List<Question> questions(List<ItemValue> values, Window window) {
     List<Question> questions = new ArrayList<>();
     Map<ItemValue.Key, Long> askedFrom = new HashMap<>();
     var blank = new Track();
@@ -69,7 +69,14 @@ final class Samples {
     return questions;
   }
 
-  void recall(List<Question> questions, List<Batch.Sample> answers, Window window) {
+  /** Must precede {@link #add} for the values of a message. */
+  <E extends Exception> void recall(
+      List<ItemValue> values, Window window, Recorder.Series<E> series) throws E {
+    List<Question> questions = questions(values, window);
+    if (questions.isEmpty()) {
+      return;
+    }
+    List<Batch.Sample> answers = series.read(questions.stream().map(Question::lookup).toList());
     Map<String, NavigableMap<Long, Batch.Sample>> bySeries = new HashMap<>();
     answers.forEach(
         point ->

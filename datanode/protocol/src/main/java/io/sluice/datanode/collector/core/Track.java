@@ -91,7 +91,7 @@ final class Track {
         Loss.before(value, own, own > previousOwn, stored.has(reading, own), window);
     // A rounded time could precede the values that were lost.
     long wanted = loss.isEmpty() ? roundedIfFree(value, own, window) : own;
-    if (last != null && value.repeats(last) && loss.isEmpty()) {
+    if (loss.isEmpty() && last != null && value.repeats(last)) {
       return new Placement(Ticks.NONE, Ticks.NONE, Ticks.NONE, false);
     }
     if (loss.isEmpty() && last == null && isLastPoint(value, wanted, window)) {

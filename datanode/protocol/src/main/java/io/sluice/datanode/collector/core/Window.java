@@ -1,8 +1,6 @@
 package io.sluice.datanode.collector.core;
 
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.LongStream;
 
 /**
@@ -84,21 +82,16 @@ record Window(
   /**
    * Returns the latest times in a half-open interval at which first or repeated values are stored.
    */
-  Set<Long> restatements(long from, long until) {
-    Set<Long> times = new HashSet<>();
-    starts.stream()
-        .map(this::stored)
-        .filter(time -> time >= from && time < until)
-        .forEach(times::add);
-    if (options.repeat() > 0) {
-      LongStream.iterate(
-              Ticks.floor(until - 1, options.repeat()),
-              time -> time >= from,
-              time -> time - options.repeat())
-          .limit(SeriesTail.PROVISIONAL_MAX)
-          .forEach(times::add);
-    }
-    return times;
+  LongStream restatements(long from, long until) {
+    long repeat = options.repeat();
+    LongStream repetitions =
+        repeat == 0
+            ? LongStream.empty()
+            : LongStream.iterate(
+                Ticks.floor(until - 1, repeat), time -> time >= from, time -> time - repeat);
+    return LongStream.concat(
+        starts.stream().mapToLong(this::stored).filter(time -> time >= from && time < until),
+        repetitions.limit(SeriesTail.PROVISIONAL_MAX));
   }
 
   /** Returns a time as the settings round it. */

@@ -15,8 +15,8 @@ import java.util.List;
  * @param shortfalls why values can be missed. These texts name no variable.
  * @param notes what only the collector's status shows
  */
-record Grants(long outageMax, List<String> shortfalls, List<String> notes) {
-  static Grants of(Subscription subscription, SearchResult search) {
+record GrantedTerms(long outageMax, List<String> shortfalls, List<String> notes) {
+  static GrantedTerms of(Subscription subscription, SearchResult search) {
     List<String> shortfalls = new ArrayList<>();
     List<String> notes = new ArrayList<>(search.unusedRules());
     List<Subscription.Item> slower =
@@ -45,7 +45,7 @@ record Grants(long outageMax, List<String> shortfalls, List<String> notes) {
           "the queues of the server are too short to deliver all samples. Raise sampling to "
               + text(needed));
     }
-    return new Grants(subscription.outageMax(), shortfalls, notes);
+    return new GrantedTerms(subscription.outageMax(), shortfalls, notes);
   }
 
   /** Servers round an interval to their cycle. */
