@@ -203,4 +203,18 @@ class LateValuesTest {
         .hasSizeGreaterThan(5)
         .allMatch(ms -> plant.points("constant@quality").get(ms).equals(Quality.GOOD));
   }
+
+  @Test
+  void anExpiredConstantThatTheServerSendsAgainIsNoLateValue() throws Exception {
+    start(FakePlc.Traits.CAPABLE, 0);
+    plant.run(200);
+    plant.points("constant").clear();
+    plant.points("constant@quality").clear();
+    long restartMs = plant.plc.nowMs;
+    plant.restartEdge(1_000);
+    plant.plc.sessions.get(plant.ticket()).feed.items.values().forEach(item -> item.sampled = null);
+    plant.run(10);
+
+    assertThat(plant.points("constant").keySet()).isNotEmpty().allMatch(ms -> ms >= restartMs);
+  }
 }

@@ -138,10 +138,8 @@ final class Track {
   }
 
   private OptionalLong timeInTail(ItemValue value, long own, long wanted, Window window) {
-    // A server can send an old constant again after a reconnection.
-    boolean expected = !value.initial() && value.lag() > 0 && own >= window.settled() - value.lag();
     if (mayKeep(value, own, window)
-        && (previousOwn != Ticks.NONE || expected || !tail.restates(value.reading()))
+        && !mayBeResent(value, own, window)
         && tail.admits(wanted, window.step())) {
       doubling = false;
       return OptionalLong.of(wanted);
@@ -149,6 +147,25 @@ final class Track {
     long next = tail.afterLastReading(window.step());
     doubling = mayBeStored(value, own, window) && tail.admits(next, window.step());
     return doubling ? OptionalLong.of(next) : OptionalLong.empty();
+  }
+
+  /**
+   * Returns whether the first reading of a connection may be a constant that the server sends
+   * again. The series has its value then, unless its points have expired.
+   */
+  private boolean mayBeResent(ItemValue value, long own, Window window) {
+    Reading reading = value.reading();
+    long expectedFrom = window.settled() - value.lag();
+    if (previousOwn != Ticks.NONE || (!value.initial() && value.lag() > 0 && own >= expectedFrom)) {
+      return false;
+    }
+    boolean knownBefore =
+        own < value.item().since()
+            || (reading.serverTime() != Ticks.NONE
+                && window.recentTime(reading.serverTime(), lastTime) == Ticks.NONE);
+    return tail.lastTime() == Ticks.NONE
+        ? !value.initial() && knownBefore && own < expectedFrom - ClockOffsets.TOLERANCE
+        : tail.restates(reading);
   }
 
   /**
