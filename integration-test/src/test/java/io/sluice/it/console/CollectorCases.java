@@ -20,7 +20,8 @@ abstract class CollectorCases extends ConsoleSteps {
     fleet.addPlc();
     open(fleet.edge(1), "nodes");
     browser.awaitText("[aria-label=Collectors]", "plc", "opc.tcp://127.0.0.1:");
-    browser.awaitText("[aria-label=Collectors]", "Running", "10 min");
+    // The collector asks for ten minutes, but this server keeps an unattended session for two.
+    browser.awaitText("[aria-label=Collectors]", "Running", "2 min");
     Files.writeString(
         fleet.edge(1).home().resolve("conf/opcua.conf"),
         "nodes = Objects/<b>\n",
