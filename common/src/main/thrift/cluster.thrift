@@ -621,6 +621,24 @@ struct DirectivesInfo {
   2: required string pipe
   /** A list in ManagementBytes. The leader assigns the IDs of new ones. */
   3: required binary directives
+  /** Of a stored setting, and the version that has ended it. Since 0.6.0. */
+  4: optional i64 version
+  5: optional i64 endedBy
+}
+
+/** ALTER SENDERS. */
+struct SettingsChange {
+  1: required string senders
+  2: required string pipe
+  3: required string user
+  4: required list<string> attributes
+  /** Makes it a SET. In the order of the attributes. */
+  5: optional list<string> values
+  /** Makes it a REVERT. With neither field, it is a RESET. */
+  6: optional i64 target
+  7: optional bool dryRun
+  /** The paths that the values name. */
+  8: optional list<string> paths
 }
 struct DirectResp {
   1: required Status status
@@ -629,6 +647,46 @@ struct DirectResp {
   3: optional i64 senders
   4: optional i64 unreachable
   5: optional i64 notManaged
+  /** The remaining fields answer a SettingsChange. */
+  6: optional i64 version
+  7: optional string note
+  /** The settings that a dry run would store, in ManagementBytes. */
+  8: optional list<binary> planned
+  /** The positions in planned of the settings of each sender, by its cluster ID, a slash and its pipe. */
+  9: optional map<string, list<i32>> plannedFor
+}
+
+/** A row of SHOW SENDER VERSIONS. */
+struct SettingVersionInfo {
+  1: required i64 version
+  2: required string change
+  3: required string senders
+  4: required string pipe
+  5: required string attribute
+  6: optional string value
+  7: optional string user
+  8: optional i64 timeMs
+  9: optional i64 endedBy
+}
+struct SettingVersionsResp {
+  1: required Status status
+  2: optional list<SettingVersionInfo> rows
+}
+
+/** A row of SHOW SENDER CONFIGURATION. */
+struct RunningSettingInfo {
+  1: required SenderPipe pipe
+  2: required string attribute
+  3: required string state
+  4: optional string value
+  5: optional i64 version
+  6: optional string user
+  7: optional i64 timeMs
+  8: optional i64 storedVersion
+}
+struct RunningSettingsResp {
+  1: required Status status
+  2: optional list<RunningSettingInfo> rows
 }
 struct DirectivesResp {
   1: required Status status
@@ -1264,6 +1322,10 @@ service ConfigNodeService {
   DirectivesResp getSettingsOfSenders(1: string senders)
   SenderEventsResp getSenderStatuses(1: string senders, 2: string pipe)
   SenderEventsResp getSenderAnswers(1: string senders, 2: i64 id)
+  /** These three exist since 0.6.0. The first replaces resetSenderSettings, and directSenders for settings. */
+  DirectResp alterSenders(1: SettingsChange change)
+  SettingVersionsResp getSettingVersions(1: string senders, 2: i64 rowsMax)
+  RunningSettingsResp getRunningSettings(1: string senders)
   /** Stores a receiver's settings (ReceivedSetting) and their queries, or none of them. */
   Status acceptSettings(1: list<binary> settings, 2: list<ReceivedQuery> queries)
   /** At a box, the sink of a join with its password key, if there is one. Since 0.5.0. */

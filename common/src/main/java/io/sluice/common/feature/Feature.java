@@ -62,7 +62,10 @@ public enum Feature {
   HELD_VALUES(6, "HOLD, and the windows and functions that came with it"),
   SAVED_VIEWS(6, "saved views"),
   WATCHED_DEVICES(6, "watched devices, working hours and the history of problems"),
-  WAITING_SERIES(6, "series that wait for room at the receiver");
+  WAITING_SERIES(6, "series that wait for room at the receiver"),
+  SETTING_VERSIONS(6, "versions of the settings of senders"),
+  REMOTE_OPERATIONS(
+      6, "starting, releasing and recomputing at senders, their sampling and their usage");
 
   private final int level;
   private final String description;

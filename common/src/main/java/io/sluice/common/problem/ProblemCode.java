@@ -31,7 +31,7 @@ public enum ProblemCode {
       Severity.CRITICAL,
       InCause.NONE,
       20,
-      "Run START PIPE at the sender. If the pipe was dropped, create it again, or run DROP SENDER at the receiver."),
+      "Run START SENDERS name at the cloud, or START PIPE at the sender. If the pipe was dropped, create it again, or run DROP SENDER at the receiver."),
   DATA_STOPPED(
       Origin.OBSERVER,
       Severity.CRITICAL,
@@ -73,7 +73,13 @@ public enum ProblemCode {
       Severity.WARNING,
       InCause.NONE,
       30,
-      "Correct and repeat the statement, set the previous value again, or withdraw it with ALTER SENDERS ... RESET or STOP SENDER REQUEST."),
+      "Correct and repeat the statement, or return to a version of SHOW SENDER VERSIONS with ALTER SENDERS ... REVERT TO VERSION. To withdraw a request, run STOP SENDER REQUEST."),
+  SETTINGS_MISSING(
+      Origin.OBSERVER,
+      Severity.WARNING,
+      InCause.NONE,
+      30,
+      "Take the value from SHOW SENDER VERSIONS, and set it for the name of the edge with ALTER SENDERS. If the edge does not need it, set the value that it is to have, which can be empty."),
   WEBHOOK_FAILING(
       Origin.OBSERVER,
       Severity.WARNING,
@@ -103,7 +109,7 @@ public enum ProblemCode {
       Severity.CRITICAL,
       InCause.LABELLED,
       10,
-      "Run SHOW PIPE ... QUARANTINE at the sender, widen the series or remove the alias at the receiver, and run RETRY PIPE ... QUARANTINE. Deleting the series loses the points that the sender no longer has."),
+      "Run SHOW PIPE ... QUARANTINE at the sender, widen the series or remove the alias at the receiver, and run RETRY PIPE ... QUARANTINE. From the cloud, use INSPECT SENDERS name QUARANTINE and RETRY SENDERS name QUARANTINE. Deleting the series loses the points that the sender no longer has."),
   SERIES_WAITING(
       Origin.PIPE,
       Severity.CRITICAL,
@@ -328,13 +334,13 @@ public enum ProblemCode {
       Severity.WARNING,
       InCause.LABELLED,
       0,
-      "Run SHOW COLLECTORS at the edge, or INSPECT SENDERS name COLLECTORS. If gaps recur, raise sampling, or let the server grant longer queues."),
+      "Run SHOW COLLECTORS at the edge, or INSPECT SENDERS name COLLECTORS. If gaps recur, raise sampling or opcua_sampling, or let the server grant longer queues."),
   COLLECTOR_LAG(
       Origin.NODE,
       Severity.WARNING,
       InCause.LABELLED,
       120,
-      "For old source timestamps, follow the text. Otherwise select fewer variables, or raise sampling."),
+      "For old source timestamps, follow the text. Otherwise select fewer variables, or raise sampling or opcua_sampling."),
   COLLECTOR_VARIABLES(
       Origin.NODE,
       Severity.WARNING,

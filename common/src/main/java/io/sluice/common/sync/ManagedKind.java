@@ -1,5 +1,6 @@
 package io.sluice.common.sync;
 
+import io.sluice.common.feature.Feature;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -19,11 +20,16 @@ public enum ManagedKind {
   PIPE_DETAILS,
   LOG,
   /** Extends {@link #TTL} to points that no pipe selects, of which the sender has the only copy. */
-  TTL_UNSELECTED;
+  TTL_UNSELECTED,
+  OPCUA_SAMPLING,
+  START_PIPE,
+  QUARANTINE,
+  RECOMPUTE,
+  USAGE;
 
   /** The kinds that are also the names of settings. */
   public static final List<ManagedKind> SETTINGS =
-      List.of(MQTT_RULES, TTL, CONTINUOUS_QUERIES, OPCUA_NODES);
+      List.of(MQTT_RULES, TTL, CONTINUOUS_QUERIES, OPCUA_NODES, OPCUA_SAMPLING);
 
   private static final Pattern SEPARATOR = Pattern.compile("[,\\s]+");
 
@@ -31,6 +37,16 @@ public enum ManagedKind {
 
   public String key() {
     return key;
+  }
+
+  /** Returns the feature that both ends need for this kind. */
+  public Feature feature() {
+    return compareTo(OPCUA_SAMPLING) < 0 ? Feature.MANAGED_KINDS : Feature.REMOTE_OPERATIONS;
+  }
+
+  /** Returns whether this is the kind of a setting for the collectors of opcua.conf. */
+  public boolean isOfCollectors() {
+    return this == OPCUA_NODES || this == OPCUA_SAMPLING;
   }
 
   /** Returns the kind of a setting, unless it belongs to the pipe or its sink. */
@@ -64,8 +80,8 @@ public enum ManagedKind {
 
   /** Returns the message for a sender that does not allow this kind. */
   public String notAllowed() {
-    return "The sender does not allow %s. Add that to the attribute managed_kinds of its sink, which needs Sluice 0.5.0."
-        .formatted(key);
+    return "The sender does not allow %s. Add that to the attribute managed_kinds of its sink, which needs Sluice %s."
+        .formatted(key, feature() == Feature.MANAGED_KINDS ? "0.5.0" : "0.6.0");
   }
 
   private static String join(Set<ManagedKind> kinds) {

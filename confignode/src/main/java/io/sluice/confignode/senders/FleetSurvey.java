@@ -12,10 +12,13 @@ import io.sluice.confignode.core.metadata.Sender;
 import io.sluice.confignode.core.metadata.Subject;
 import io.sluice.confignode.core.problem.Survey;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 
 /** Finds the problems of all senders. */
 record FleetSurvey(
@@ -28,6 +31,7 @@ record FleetSurvey(
   List<ProblemMemo> run(Survey survey, long pauseMsMax) {
     List<ProblemMemo> flows = new ArrayList<>();
     Map<String, Subject> edges = new HashMap<>();
+    Map<List<String>, Sender> replaced = replacedRows();
     for (TrackedSender tracked : table.tracked().values()) {
       Sender row = tracked.snapshot();
       if (row.retired()) {
@@ -55,9 +59,46 @@ record FleetSurvey(
       if (!failures.isEmpty()) {
         survey.add(edge, new Finding(ProblemCode.CHANGE_FAILED, failures));
       }
+      Optional.ofNullable(replaced.get(siteOf(row)))
+          .ifPresent(predecessor -> addMissingSettings(survey, edge, row, predecessor));
     }
     addRefusedPeers(survey, edges);
     return flows;
+  }
+
+  /**
+   * Returns, for each site, the row that was heard last among those that are retired or revoked.
+   */
+  private Map<List<String>, Sender> replacedRows() {
+    return table.tracked().values().stream()
+        .map(TrackedSender::snapshot)
+        .filter(row -> row.retired() || image.revocations().containsKey(row.profile().clusterId()))
+        .filter(row -> Retirement.isChosen(row.profile().clusterName()))
+        .collect(
+            Collectors.toMap(
+                FleetSurvey::siteOf,
+                row -> row,
+                BinaryOperator.maxBy(
+                    Comparator.comparingLong(row -> row.activity().lastContactMs()))));
+  }
+
+  private static List<String> siteOf(Sender row) {
+    return List.of(row.profile().clusterName(), row.profile().prefix());
+  }
+
+  private void addMissingSettings(Survey survey, Subject edge, Sender row, Sender predecessor) {
+    List<String> missing =
+        predecessor.profile().clusterId().equals(row.profile().clusterId())
+            ? List.of()
+            : directives.missing(row, predecessor);
+    if (!missing.isEmpty()) {
+      survey.add(
+          edge,
+          new Finding(
+              ProblemCode.SETTINGS_MISSING,
+              "the edge does not get %s, which the replaced edge ran"
+                  .formatted(String.join(" and ", missing))));
+    }
   }
 
   private Optional<String> databaseOf(String path) {

@@ -1,5 +1,6 @@
 package io.sluice.confignode.senders;
 
+import io.sluice.common.feature.Feature;
 import io.sluice.common.rpc.SenderEvent;
 import io.sluice.common.rpc.SenderManagement;
 import io.sluice.common.sync.ManagedKind;
@@ -41,7 +42,7 @@ record ManagedSender(
   /** Fewer than the outcomes that a sender keeps, and few enough for one frame. */
   private static final int REQUESTS_SENT_MAX = 5;
 
-  private static final Pattern VERSIONS_WITHOUT_RANGES = Pattern.compile("0\\.[1-5]\\..*");
+  private static final Pattern BEFORE_0_6 = Pattern.compile("0\\.[1-5]\\..*");
 
   /** Returns the directives that the sender is to be told. */
   List<Directive> toSend() {
@@ -75,11 +76,12 @@ record ManagedSender(
 
   /** Returns what keeps the sender from carrying out the statement of an open directive. */
   private Optional<String> obstacle(Directive directive) {
-    if (directive instanceof Directive.Request request
-        && request.isRangedComparison()
-        && VERSIONS_WITHOUT_RANGES.matcher(sender.peer().version()).matches()) {
+    if (directive.feature().level() > Feature.MANAGED_KINDS.level()
+        && BEFORE_0_6.matcher(sender.peer().version()).matches()) {
       return Optional.of(
-          "The sender is older than Sluice 0.6.0 and would ignore the time range. Upgrade it, or run STOP SENDER REQUEST and omit WHERE.");
+          directive.feature() == Feature.RANGED_COMPARISONS
+              ? "The sender is older than Sluice 0.6.0 and would ignore the time range. Upgrade it, or run STOP SENDER REQUEST and omit WHERE."
+              : "The sender is older than Sluice 0.6.0. Upgrade it, or withdraw the statement.");
     }
     return directives.stream()
         .filter(other -> other.id() == directive.id() && !isMoot(other))
@@ -119,18 +121,21 @@ record ManagedSender(
     return columns;
   }
 
-  /** Lists the failed settings, and the latest request if it has failed or found differences. */
+  /**
+   * Lists the failed settings, and the latest request of each opt-in if it has failed or found
+   * differences.
+   */
   String failures() {
     if (!history.isManaged()) {
       return open().anyMatch(one -> !one.isInspection()) ? whyNotManaged() : "";
     }
-    Optional<Directive> latestRequest =
+    Map<Optional<ManagedKind>, Directive> latestRequests =
         directives.stream()
             .filter(one -> one instanceof Directive.Request && !one.isInspection())
-            .reduce((a, b) -> b);
+            .collect(Collectors.toMap(Directive::needs, one -> one, (a, b) -> b));
     Map<String, List<String>> byCause = new LinkedHashMap<>();
     for (Directive directive : directives) {
-      if (directive instanceof Directive.Setting || latestRequest.equals(Optional.of(directive))) {
+      if (directive instanceof Directive.Setting || latestRequests.containsValue(directive)) {
         problem(directive)
             .ifPresent(
                 cause ->

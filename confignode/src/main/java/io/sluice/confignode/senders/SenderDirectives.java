@@ -14,19 +14,22 @@ import io.sluice.common.sync.manage.SenderStatus;
 import io.sluice.common.value.Fields;
 import io.sluice.confignode.core.command.ManagementCommand;
 import io.sluice.confignode.core.metadata.ClusterImage;
+import io.sluice.confignode.core.metadata.ManagementImage;
 import io.sluice.confignode.core.metadata.Pipe;
 import io.sluice.confignode.core.metadata.Sender;
 import io.sluice.confignode.core.metadata.SenderScope;
+import io.sluice.confignode.core.metadata.SettingsVersion;
 import io.sluice.confignode.core.metadata.StoredDirective;
+import io.sluice.confignode.core.settings.DirectiveIndex;
+import io.sluice.confignode.core.settings.Edge;
+import io.sluice.confignode.core.settings.EdgeSettings;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.thrift.TBaseHelper;
 
@@ -46,10 +49,7 @@ final class SenderDirectives {
   private final SenderTable table;
   private final SenderHistories histories;
 
-  /** The directives that are in the index. */
-  private Map<String, StoredDirective> indexed = Map.of();
-
-  private DirectiveIndex index = new DirectiveIndex(List.of());
+  private DirectiveIndex index;
   private long lastId;
 
   /** The answers to inspections. They are soon outdated, so they are not replicated. */
@@ -61,6 +61,7 @@ final class SenderDirectives {
     this.image = image;
     this.table = table;
     this.histories = histories;
+    this.index = new DirectiveIndex(image.get().management());
   }
 
   /**
@@ -94,7 +95,7 @@ final class SenderDirectives {
 
   /** An answer that nobody has asked for must not displace others. */
   private void keepAnswers(Sender row, Map<Long, ByteBuffer> reported) {
-    for (Directive directive : index().of(row)) {
+    for (Directive directive : directivesOf(row)) {
       if (directive.isInspection() && reported.containsKey(directive.id())) {
         // The buffer shares its array with the whole report.
         answers.put(
@@ -104,43 +105,56 @@ final class SenderDirectives {
     }
   }
 
-  /** Gives the directives of a statement their ID, and returns the command that stores them. */
-  ManagementCommand.Direct command(SenderScope scope, List<Directive> directives, long nowMs)
+  /** Gives a request its ID, and returns the command that stores it. */
+  ManagementCommand.Ask ask(SenderScope scope, Directive request, long nowMs)
       throws StatusException {
-    if (directives.get(0) instanceof Directive.Request && rows(scope).findAny().isEmpty()) {
+    DirectResp count = count(scope, List.of(request));
+    if (count.getSenders() == 0) {
       throw new StatusException(
           StatusCode.PIPE_ERROR,
           "No sender matches %s. Use a Name or a ClusterId from SHOW SENDERS.".formatted(scope));
-    }
-    if (directives.get(0).isInspection()) {
-      checkInspection(scope, directives);
-    }
-    lastId = Math.max(Math.max(lastId, index().lastId()) + 1, nowMs);
-    return new ManagementCommand.Direct(
-        scope, directives.stream().map(directive -> directive.withId(lastId)).toList());
-  }
-
-  private void checkInspection(SenderScope scope, List<Directive> request) throws StatusException {
-    DirectResp count = count(scope, request);
-    if (count.getSenders() > INSPECTED_SENDERS_MAX) {
+    } else if (request.isInspection() && count.getSenders() > INSPECTED_SENDERS_MAX) {
       throw new StatusException(
           StatusCode.PIPE_ERROR,
           "%s matches %d senders, but one statement can inspect at most %d."
               .formatted(scope, count.getSenders(), INSPECTED_SENDERS_MAX));
+    } else if (request.needs().isPresent() && count.getNotManaged() == count.getSenders()) {
+      throw new StatusException(StatusCode.PIPE_ERROR, request.needs().orElseThrow().notAllowed());
     }
-    if (count.getNotManaged() == count.getSenders()) {
-      throw new StatusException(
-          StatusCode.PIPE_ERROR, request.get(0).needs().orElseThrow().notAllowed());
-    }
+    return new ManagementCommand.Ask(scope, request.withId(nextId(nowMs)));
   }
 
-  /** Returns the settings that are the newest of their attribute for any sender in a scope. */
-  Set<Directive> settingsOf(SenderScope scope) {
-    return rows(scope).flatMap(row -> settingsOf(row).stream()).collect(Collectors.toSet());
+  /** Gives a statement its ID, and returns the command that runs it. */
+  ManagementCommand.Alter alter(SettingsVersion statement, List<String> values, long nowMs) {
+    return new ManagementCommand.Alter(
+        statement.numbered(0, nextId(nowMs)),
+        values,
+        rows(statement.scope()).map(this::edge).toList());
   }
 
+  private long nextId(long nowMs) {
+    lastId = Math.max(Math.max(lastId, index().lastId()) + 1, nowMs);
+    return lastId;
+  }
+
+  /** Returns the senders in a scope with their settings, for use without a lock. */
+  SettingLists lists(SenderScope scope) {
+    return new SettingLists(
+        image.get().management(),
+        scope,
+        rows(scope).map(row -> Map.entry(row, edge(row))).toList());
+  }
+
+  /** Returns the newest stored setting of each attribute of a sender, oldest first. */
   List<Directive> settingsOf(Sender sender) {
-    return index().of(sender).stream().filter(Directive.Setting.class::isInstance).toList();
+    return settings(sender).wanted().stream().map(StoredDirective::directive).toList();
+  }
+
+  /** Lists the documents that a sender lacks, although the sender that it replaces had them. */
+  List<String> missing(Sender row, Sender predecessor) {
+    return isActive(row) && histories.of(row.key()).isManaged()
+        ? settings(row).missing(edge(predecessor))
+        : List.of();
   }
 
   /** Counts the senders in the scope of some directives. */
@@ -236,15 +250,26 @@ final class SenderDirectives {
 
   private ManagedSender managed(Sender row, long nowMs) {
     return new ManagedSender(
-        row, histories.of(row.key()), index().of(row), nowMs, image.get().precision());
+        row, histories.of(row.key()), directivesOf(row), nowMs, image.get().precision());
   }
 
-  @SuppressWarnings("ReferenceEquality") // The map is immutable, and comparing it would be slow.
+  /** A request concerns only the senders that were known when it was made. */
+  private List<Directive> directivesOf(Sender row) {
+    return settings(row).directives(row.activity().firstContactMs());
+  }
+
+  private EdgeSettings settings(Sender row) {
+    return new EdgeSettings(index(), edge(row));
+  }
+
+  private Edge edge(Sender row) {
+    return new Edge(row.profile(), histories.of(row.key()).status());
+  }
+
   private DirectiveIndex index() {
-    Map<String, StoredDirective> stored = image.get().management().directives();
-    if (stored != indexed) {
-      indexed = stored;
-      index = new DirectiveIndex(stored.values());
+    ManagementImage latest = image.get().management();
+    if (!index.describes(latest)) {
+      index = new DirectiveIndex(latest);
     }
     return index;
   }

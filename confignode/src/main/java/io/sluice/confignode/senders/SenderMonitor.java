@@ -25,13 +25,13 @@ import io.sluice.confignode.core.metadata.Enrolment;
 import io.sluice.confignode.core.metadata.ProblemMemo;
 import io.sluice.confignode.core.metadata.Sender;
 import io.sluice.confignode.core.metadata.SenderScope;
+import io.sluice.confignode.core.metadata.SettingsVersion;
 import io.sluice.confignode.core.problem.Survey;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -156,10 +156,16 @@ public final class SenderMonitor implements AutoCloseable {
         .run(survey, followExpectations());
   }
 
-  /** Returns the command that stores the directives of a statement, with their ID. */
-  public synchronized ManagementCommand.Direct direct(SenderScope scope, List<Directive> wanted)
+  /** Returns the command that stores a request, with its ID. */
+  public synchronized ManagementCommand.Ask ask(SenderScope scope, Directive request)
       throws StatusException {
-    return directives.command(scope, wanted, wallClock.nowMs());
+    return directives.ask(scope, request, wallClock.nowMs());
+  }
+
+  /** Returns the command for ALTER SENDERS, with its ID. */
+  public synchronized ManagementCommand.Alter alter(
+      SettingsVersion statement, List<String> values) {
+    return directives.alter(statement, values, wallClock.nowMs());
   }
 
   /** Returns the newest stored setting of each attribute of a box's pipe, oldest first. */
@@ -167,9 +173,9 @@ public final class SenderMonitor implements AutoCloseable {
     return directives.settingsOf(box.asSender(wallClock.nowMs()));
   }
 
-  /** Returns the stored settings that concern the senders in a scope. */
-  public synchronized Set<Directive> settingsOf(SenderScope scope) {
-    return directives.settingsOf(scope);
+  /** Returns the settings and the versions that concern the senders in a scope. */
+  public synchronized SettingLists lists(SenderScope scope) {
+    return directives.lists(scope);
   }
 
   /** Counts the senders in the scope of some directives. */

@@ -5,8 +5,11 @@ import io.sluice.common.rpc.DirectResp;
 import io.sluice.common.rpc.DirectivesInfo;
 import io.sluice.common.rpc.DirectivesResp;
 import io.sluice.common.rpc.ReceivedQuery;
+import io.sluice.common.rpc.RunningSettingsResp;
 import io.sluice.common.rpc.SenderEvent;
 import io.sluice.common.rpc.SenderEventsResp;
+import io.sluice.common.rpc.SettingVersionsResp;
+import io.sluice.common.rpc.SettingsChange;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.sync.BoxName;
@@ -14,24 +17,27 @@ import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.ManagementBytes;
 import io.sluice.common.sync.manage.ReceivedSetting;
 import io.sluice.common.value.Fields;
+import io.sluice.confignode.controller.LeaderTasks;
 import io.sluice.confignode.core.command.AcceptSettings;
 import io.sluice.confignode.core.command.ContinuousQueryCommand;
 import io.sluice.confignode.core.command.ManagementCommand;
 import io.sluice.confignode.core.metadata.Enrolment;
 import io.sluice.confignode.core.metadata.SenderScope;
-import io.sluice.confignode.core.metadata.StoredDirective;
 import io.sluice.confignode.raft.MetadataGroup;
 import io.sluice.confignode.raft.NotLeadingException;
+import io.sluice.confignode.senders.SettingLists;
 import io.sluice.confignode.thrift.ContinuousQueryConverter;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.function.Predicate;
 import org.apache.thrift.TBaseHelper;
 
 /** Calls about the settings and requests for senders, and about the settings from receivers. */
 abstract class ManagementCalls extends JoinCalls {
+  private final SettingChanges changes;
+
   ManagementCalls(LeaderCalls leading, NodeConfiguration own, MetadataGroup metadata) {
     super(leading, own, metadata);
+    this.changes = new SettingChanges(metadata);
   }
 
   @Override
@@ -41,17 +47,39 @@ abstract class ManagementCalls extends JoinCalls {
           var scope = new SenderScope(wanted.getSenders(), wanted.getPipe());
           List<Directive> directives =
               Fields.decode(wanted.getDirectives(), ManagementBytes::readDirectives);
-          ManagementCommand.Direct command = leader.senders().direct(scope, directives);
+          if (directives.get(0) instanceof Directive.Setting) {
+            return changes.run(leader, asChange(scope, directives));
+          }
+          ManagementCommand.Ask command = leader.senders().ask(scope, directives.get(0));
           leader.decide(command);
-          long id = command.directives().get(0).id();
-          return leader.senders().count(scope, directives).setId(id).setStatus(succeeded());
+          return leader
+              .senders()
+              .count(scope, directives)
+              .setId(command.request().id())
+              .setStatus(succeeded());
         },
         DirectResp::new);
   }
 
+  private static SettingsChange asChange(SenderScope scope, List<Directive> directives) {
+    List<Directive.Setting> settings =
+        directives.stream().map(Directive.Setting.class::cast).toList();
+    return new SettingsChange(
+            scope.senders(),
+            scope.pipe(),
+            settings.get(0).user(),
+            settings.stream().map(Directive.Setting::attribute).toList())
+        .setValues(settings.stream().map(Directive.Setting::value).toList());
+  }
+
   @Override
   public Status resetSenderSettings(String senders, String pipe, List<String> attributes) {
-    return leading.decide(new ManagementCommand.Reset(new SenderScope(senders, pipe), attributes));
+    return alterSenders(new SettingsChange(senders, pipe, "", attributes)).getStatus();
+  }
+
+  @Override
+  public DirectResp alterSenders(SettingsChange change) {
+    return leading.answer(leader -> changes.run(leader, change), DirectResp::new);
   }
 
   @Override
@@ -62,24 +90,37 @@ abstract class ManagementCalls extends JoinCalls {
   @Override
   public DirectivesResp getSenderSettings() {
     return leading.answer(
-        leader -> stored(Directive.Setting.class::isInstance), DirectivesResp::new);
+        leader -> new DirectivesResp(succeeded()).setDirectives(lists(leader, "").allStored()),
+        DirectivesResp::new);
   }
 
   @Override
   public DirectivesResp getSettingsOfSenders(String senders) {
     return leading.answer(
-        leader -> stored(leader.senders().settingsOf(new SenderScope(senders, ""))::contains),
+        leader -> new DirectivesResp(succeeded()).setDirectives(lists(leader, senders).ofSenders()),
         DirectivesResp::new);
   }
 
-  private DirectivesResp stored(Predicate<Directive> wanted)
+  @Override
+  public SettingVersionsResp getSettingVersions(String senders, long rowsMax) {
+    return leading.answer(
+        leader ->
+            new SettingVersionsResp(succeeded()).setRows(lists(leader, senders).versions(rowsMax)),
+        SettingVersionsResp::new);
+  }
+
+  @Override
+  public RunningSettingsResp getRunningSettings(String senders) {
+    return leading.answer(
+        leader -> new RunningSettingsResp(succeeded()).setRows(lists(leader, senders).running()),
+        RunningSettingsResp::new);
+  }
+
+  private SettingLists lists(LeaderTasks leader, String senders)
       throws NotLeadingException, InterruptedException {
-    return new DirectivesResp(succeeded())
-        .setDirectives(
-            metadata.currentImage().management().directives().values().stream()
-                .filter(stored -> wanted.test(stored.directive()))
-                .map(ManagementCalls::info)
-                .toList());
+    // A deposed leader would still answer with its old image.
+    metadata.currentImage();
+    return leader.senders().lists(new SenderScope(senders, ""));
   }
 
   @Override
@@ -115,13 +156,6 @@ abstract class ManagementCalls extends JoinCalls {
                           Fields.encode(out -> ManagementBytes.write(out, settings)))));
         },
         DirectivesResp::new);
-  }
-
-  private static DirectivesInfo info(StoredDirective stored) {
-    return new DirectivesInfo(
-        stored.scope().senders(),
-        stored.scope().pipe(),
-        Fields.encode(out -> ManagementBytes.write(out, List.of(stored.directive()))));
   }
 
   @Override

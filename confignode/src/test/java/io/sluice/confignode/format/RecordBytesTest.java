@@ -61,6 +61,7 @@ import io.sluice.confignode.core.metadata.SavedView;
 import io.sluice.confignode.core.metadata.Sender;
 import io.sluice.confignode.core.metadata.SenderHistory;
 import io.sluice.confignode.core.metadata.SenderScope;
+import io.sluice.confignode.core.metadata.SettingsVersion;
 import io.sluice.confignode.core.metadata.Silence;
 import io.sluice.confignode.core.metadata.SinkOptions;
 import io.sluice.confignode.core.metadata.SpaceQuota;
@@ -427,6 +428,25 @@ class RecordBytesTest {
                       new SenderStatus("root.**", Map.of("port", "2"), Outcomes.NONE, 7, 8)),
                   List.of(new SenderHistory.Outage(Sender.State.SILENT, "c", 1, 2)))));
 
+  private static final List<MetadataRecord> VERSIONS =
+      List.of(
+          new MetadataRecord.DirectiveSet(
+              new StoredDirective(
+                  new SenderScope("a", ""), new Directive.Setting(5, "u", "port", "1"), 3)),
+          new MetadataRecord.SettingEnded("5/port/3", 2),
+          new MetadataRecord.SettingResumed("5/port/3"),
+          new MetadataRecord.SettingEnded("5/port/3", 4),
+          new MetadataRecord.VersionAdded(
+              new SettingsVersion(
+                  4,
+                  9,
+                  "u",
+                  SettingsVersion.Action.REVERT,
+                  new SenderScope("a*", "p"),
+                  List.of("port"),
+                  1)),
+          new MetadataRecord.VersionsGone(3));
+
   private static final List<MetadataRecord> RECEIVED =
       List.of(
           new MetadataRecord.SettingReceived(
@@ -539,6 +559,7 @@ class RecordBytesTest {
                 SAVED_VIEWS,
                 WATCHED_DEVICES,
                 RECEIVED,
+                VERSIONS,
                 List.of(new MetadataRecord.FeatureLevelSet(3)))
             .flatMap(List::stream)
             .map(MetadataRecord::getClass)
@@ -732,6 +753,15 @@ class RecordBytesTest {
         .isEqualTo(golden("query-state-v1.hex"));
     ClusterImage image =
         ClusterImage.EMPTY.replay(RECORDS).replay(CONTINUOUS_QUERIES).replay(records);
+    assertThat(SnapshotBytes.read(SnapshotBytes.of(image), "snapshot")).isEqualTo(image);
+  }
+
+  @Test
+  void versionsOfSettingsAreTheGoldenBytesAndSurviveSnapshots() throws IOException {
+    Proposal proposal = new Proposal(ID, 5, 40, VERSIONS);
+    assertThat(hex(proposal.toBytes())).isEqualTo(golden("setting-versions-v1.hex"));
+    ClusterImage image = ClusterImage.EMPTY.replay(RECORDS).replay(VERSIONS);
+    assertThat(image.management().past().former()).containsOnlyKeys("5/port/3");
     assertThat(SnapshotBytes.read(SnapshotBytes.of(image), "snapshot")).isEqualTo(image);
   }
 

@@ -27,6 +27,7 @@ import io.sluice.confignode.core.command.SaveSenders;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.Enrolment;
 import io.sluice.confignode.core.metadata.SenderScope;
+import io.sluice.confignode.core.metadata.SettingsVersion;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -54,16 +55,30 @@ class SenderDirectivesTest {
     image = image.replay(command.decide(image, nowMs));
   }
 
-  private Directive direct(String senders, Directive directive) throws StatusException {
-    ManagementCommand.Direct command =
-        directives.command(scope(senders), List.of(directive), nowMs);
+  private Directive direct(String senders, Directive request) throws StatusException {
+    ManagementCommand.Ask command = directives.ask(scope(senders), request, nowMs);
     decide(command);
     nowMs += 10;
-    return command.directives().get(0);
+    return command.request();
+  }
+
+  /** Runs SET, or RESET if there are no values, and returns the ID. */
+  private long alter(String senders, List<String> attributes, String... values)
+      throws StatusException {
+    var action = values.length == 0 ? SettingsVersion.Action.RESET : SettingsVersion.Action.SET;
+    ManagementCommand.Alter command =
+        directives.alter(
+            new SettingsVersion(0, 0, "ann", action, scope(senders), attributes, 0),
+            List.of(values),
+            nowMs);
+    decide(command);
+    nowMs += 10;
+    return command.statement().id();
   }
 
   private Directive set(String senders, String linger) throws StatusException {
-    return direct(senders, new Directive.Setting(0, "ann", "linger_ms", linger));
+    return new Directive.Setting(
+        alter(senders, List.of("linger_ms"), linger), "ann", "linger_ms", linger);
   }
 
   private Directive repair(String senders) throws StatusException {
@@ -113,7 +128,7 @@ class SenderDirectivesTest {
     Directive again = set("s*", "3");
     assertThat(image.management().directives()).hasSize(1);
     assertThat(heartbeat("site1", forOne)).containsExactly(again);
-    decide(new ManagementCommand.Reset(scope("*"), List.of("linger_ms")));
+    alter("*", List.of("linger_ms"));
     assertThat(heartbeat("site1", forOne)).isEmpty();
   }
 
@@ -221,22 +236,17 @@ class SenderDirectivesTest {
   @Test
   void aReleasedSenderGetsNothingOfAStatementThatItCannotRead() throws StatusException {
     heartbeat("site1");
-    var linger = new Directive.Setting(0, "ann", "linger_ms", "1");
+    long id = alter("*", List.of("linger_ms", "ttl"), "1", "root.** 1d");
     decide(
-        directives.command(
+        new ManagementCommand.Ask(
             scope("*"),
-            List.of(linger, new Directive.Setting(0, "ann", "ttl", "root.** 1d")),
-            nowMs));
-    decide(
-        new ManagementCommand.Direct(
-            scope("*"),
-            List.of(
-                new Directive.Request(
-                    nowMs + 1, "ann", Directive.Kind.NODE_LOG, PipeSelection.ALL))));
+            new Directive.Request(nowMs, "ann", Directive.Kind.NODE_LOG, PipeSelection.ALL)));
+    direct("*", new Directive.Request(0, "ann", Directive.Kind.SETTINGS, PipeSelection.ALL));
     assertThat(heartbeat("site1")).isEmpty();
-    long id = nowMs;
-    direct("site1", new Directive.Setting(0, "ann", "ttl", ""));
-    assertThat(heartbeat("site1")).containsExactly(linger.withId(id));
+
+    alter("site1", List.of("ttl"), "");
+    assertThat(heartbeat("site1"))
+        .containsExactly(new Directive.Setting(id, "ann", "linger_ms", "1"));
   }
 
   @Test

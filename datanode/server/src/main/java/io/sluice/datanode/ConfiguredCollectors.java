@@ -9,24 +9,26 @@ import io.sluice.common.rpc.CollectorInfo;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.ManagedKind;
+import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.catalog.CatalogIndex;
 import io.sluice.datanode.collector.CollectorService;
 import io.sluice.datanode.collector.config.CollectorSettings;
 import io.sluice.datanode.collector.config.CollectorsParser;
-import io.sluice.datanode.collector.config.NodeSelection;
 import io.sluice.datanode.ingest.IngestThreads;
 import io.sluice.datanode.session.Sessions;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the collectors of opcua.conf, with the variables that a receiver has chosen. Thread-safe.
+ * Runs the collectors of opcua.conf, with the variables and the sampling that a receiver has
+ * chosen. Thread-safe.
  */
 final class ConfiguredCollectors implements Reconfiguration.Listener {
   private static final Logger LOG = LoggerFactory.getLogger(ConfiguredCollectors.class);
@@ -43,7 +45,7 @@ final class ConfiguredCollectors implements Reconfiguration.Listener {
   /** Null until the node serves sessions. */
   private CollectorService service;
 
-  private Optional<CatalogIndex.Received> received = Optional.empty();
+  private List<CatalogIndex.Received> received = List.of();
   private boolean outdated = true;
 
   ConfiguredCollectors(NodeEnvironment node, ClusterServices cluster, NodeProblems problems)
@@ -55,9 +57,9 @@ final class ConfiguredCollectors implements Reconfiguration.Listener {
   }
 
   /** Returns the collectors that a receiver's setting names. */
-  static Set<String> namesIn(String setting) throws StatusException {
+  static Set<String> namesIn(ManagedKind kind, String setting) throws StatusException {
     try {
-      return CollectorsParser.parseNodes(setting).keySet();
+      return CollectorsParser.parseChanges(kind, setting).keySet();
     } catch (SettingsException e) {
       throw new StatusException(StatusCode.ILLEGAL_PARAMETER, e.getMessage(), e);
     }
@@ -111,8 +113,11 @@ final class ConfiguredCollectors implements Reconfiguration.Listener {
   }
 
   private synchronized void refresh() {
-    Optional<CatalogIndex.Received> latest =
-        cluster.catalog.index().received(ManagedKind.OPCUA_NODES);
+    List<CatalogIndex.Received> latest =
+        ManagedKind.SETTINGS.stream()
+            .filter(ManagedKind::isOfCollectors)
+            .flatMap(kind -> cluster.catalog.index().received(kind).stream())
+            .toList();
     outdated |= !latest.equals(received);
     received = latest;
     try {
@@ -131,16 +136,17 @@ final class ConfiguredCollectors implements Reconfiguration.Listener {
    * accepted.
    */
   private List<CollectorSettings> effective() throws SettingsException {
-    Map<String, NodeSelection> chosen =
-        CollectorsParser.parseNodes(
-            received.map(one -> one.accepted().setting().value()).orElse(""));
-    return file.get().stream()
-        .map(
-            own ->
-                chosen.containsKey(own.name())
-                        && received.orElseThrow().selection().includes(own.series())
-                    ? own.withNodes(chosen.get(own.name()))
-                    : own)
-        .toList();
+    List<CollectorSettings> collectors = new ArrayList<>(file.get());
+    for (CatalogIndex.Received one : received) {
+      Directive.Setting setting = one.accepted().setting();
+      Map<String, UnaryOperator<CollectorSettings>> changes =
+          CollectorsParser.parseChanges(setting.needs().orElseThrow(), setting.value());
+      collectors.replaceAll(
+          own ->
+              changes.containsKey(own.name()) && one.selection().includes(own.series())
+                  ? changes.get(own.name()).apply(own)
+                  : own);
+    }
+    return collectors;
   }
 }

@@ -181,4 +181,36 @@ abstract class FleetCases extends ConsoleSteps {
         .contains("plant/debug", "# of later edges");
     run(fleet.cloud(), "ALTER SENDERS '*' RESET mqtt_rules");
   }
+
+  @Test
+  @Order(5)
+  void aFormOpensWithWhatRunsAndAChangeIsUndone() throws Exception {
+    run(fleet.cloud(), "ALTER SENDERS site01 SET mqtt_rules='# of this site'");
+    openEdge();
+    browser.awaitText(".configuration", "# of this site");
+    run(fleet.cloud(), "ALTER SENDERS 'site*' SET mqtt_rules='[other/#]\nignore = true'");
+    browser.awaitText(".configuration", "# of this site", "has failed");
+    screenshot("fleet-failed-version");
+    browser.click("[data-kind=mqtt_rules] button");
+    browser.awaitText("textarea", "# of this site");
+    screenshot("fleet-running-text");
+    browser.keys(Keys.ESCAPE);
+
+    open(fleet.cloud(), "fleet");
+    browser.press("Settings");
+    browser.awaitText("tbody", "# of this site", "Replaced by");
+    screenshot("fleet-replaced");
+    browser.press("Versions");
+    browser.awaitText("[aria-label=Versions] tbody tr", "site*", "other/#");
+    screenshot("fleet-versions");
+    browser.press("Undo");
+    browser.press("Dry run");
+    browser.awaitText("dialog", "site01", "Unchanged");
+    screenshot("fleet-undo");
+    browser.press("Return");
+    browser.awaitText("dialog", "Accepted for 1 edge");
+    eventually(
+        () -> assertThat(table(fleet.cloud(), "SHOW SENDERS").only("Failures")).isEqualTo("null"));
+    run(fleet.cloud(), "ALTER SENDERS '*' RESET mqtt_rules");
+  }
 }

@@ -85,6 +85,22 @@ class Version050DataIT {
     assertCloud("1=1.5 2=2.5", "1=1.0");
     cloud.maintain("backup", "--take-over");
     assertPipeContinues();
+    assertSettingsReturnAndTheOptInStays();
+  }
+
+  private void assertSettingsReturnAndTheOptInStays() throws Exception {
+    try (Sql receiver = atCloud();
+        Sql sender = Sql.at(edge)) {
+      List<String> values = column(sender, "SHOW RECEIVED SETTINGS", "Value");
+      receiver.run("ALTER SENDERS '*' SET mqtt_rules='', heartbeat_interval_seconds=1");
+      eventually(() -> assertThat(column(sender, "SHOW RECEIVED SETTINGS", "Value")).contains(""));
+      receiver.run("ALTER SENDERS '*' REVERT mqtt_rules TO VERSION 0");
+      eventually(
+          () -> assertThat(column(sender, "SHOW RECEIVED SETTINGS", "Value")).isEqualTo(values));
+
+      assertThat(receiver.refusal("START SENDERS site17")).contains("does not allow start_pipe");
+      assertThat(receiver.refusal("INSPECT SENDERS site17 USAGE")).contains("does not allow usage");
+    }
   }
 
   @AfterEach

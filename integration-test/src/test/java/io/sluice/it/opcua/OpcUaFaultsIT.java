@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -229,6 +230,32 @@ class OpcUaFaultsIT extends PlantSteps {
     atEdge("ALTER PIPESINK cloud (managed_kinds='')");
     awaitLast("Press.Recipe@quality", "192");
     assertThat(missingValues()).isZero();
+  }
+
+  @Test
+  void theCloudChangesTheSamplingOnlyWithItsOwnOptIn() throws Exception {
+    startPlc(ExternalProgram.NODE_OPCUA);
+    collect();
+    atEdge("ALTER PIPESINK cloud (managed_kinds='opcua_nodes')");
+    cloud.run("ALTER SENDERS '*' SET opcua_sampling='[%s]\nsampling = 2s'".formatted(name));
+    awaitFailure("does not allow opcua_sampling");
+    assertThat(missingValues()).isZero();
+
+    atEdge("ALTER PIPESINK cloud (managed_kinds='opcua_sampling')");
+    eventually(() -> assertThat(latestCounterSteps()).allMatch(step -> step > 1));
+    atEdge("ALTER PIPESINK cloud (managed_kinds='')");
+    eventually(() -> assertThat(latestCounterSteps()).containsOnly(1L));
+    cloud.run("ALTER SENDERS '*' RESET opcua_sampling");
+  }
+
+  private List<Long> latestCounterSteps() throws Exception {
+    List<Long> values =
+        points("Press.Counter").descendingMap().values().stream()
+            .limit(4)
+            .map(Long::parseLong)
+            .toList();
+    assertThat(values).hasSize(4);
+    return IntStream.range(1, 4).mapToObj(i -> values.get(i - 1) - values.get(i)).toList();
   }
 
   private void awaitFailure(String part) {

@@ -160,6 +160,15 @@ problems
 management
   : EXPLAIN? ALTER SENDERS senders (PIPE pipe=identifier)? SET attribute (COMMA attribute)* # setSenders
   | ALTER SENDERS senders (PIPE pipe=identifier)? RESET attributeKey (COMMA attributeKey)* # resetSenders
+  | EXPLAIN? ALTER SENDERS senders (PIPE pipe=identifier)?
+      REVERT (attributeKey (COMMA attributeKey)*)? TO VERSION INT                         # revertSenders
+  | START SENDERS senders (PIPE pipe=identifier)?                                         # startSenders
+  | RETRY SENDERS senders (PIPE pipe=identifier)? QUARANTINE                              # retrySenders
+  | RECOMPUTE SENDERS senders (CONTINUOUS QUERY | CQ) name=identifier
+      ({"FORCE".equalsIgnoreCase(getCurrentToken().getText())}? force=ID)?
+      (WHERE condition)?                                                                  # recomputeSenders
+  | SHOW SENDER VERSIONS senders?? limits                                                 # showSenderVersions
+  | SHOW SENDER CONFIGURATION senders?                                                    # showSenderConfiguration
   | (VERIFY | REPAIR) SENDERS senders (WHERE condition)?                                  # compareSenders
   | FETCH SENDERS senders FROM LPAREN select RPAREN                                       # fetchSenders
   | STOP SENDER REQUEST INT                                                               # stopSenderRequest
@@ -304,7 +313,7 @@ keyword
   | QUOTA | SET | SHOW | SLIMIT | SPACE
   | SOFFSET | START | STATEFUL | STATELESS | STOP | STORAGE | SYSTEM | TAGS | TASK | TASKS | TEMPLATE | TEMPLATES
   | THEN | TIMEOUT | TIMESERIES | TIME_ZONE | TO | TRIGGER | TRIGGERS | TRUE | TTL | UNSET | UPSERT | URLS | USER
-  | AUTHORITY | JOIN | TOKEN | TOKENS | OUTAGES | REQUEST | REQUESTS | RESET | SETTINGS
+  | AUTHORITY | JOIN | TOKEN | TOKENS | OUTAGES | REQUEST | REQUESTS | RESET | REVERT | SETTINGS | VERSIONS
   | ANALYZE | ESCAPE | VERBOSE | TYPE | BACKUP | BALANCER | CANCEL | MIGRATIONS | UNPIN | USAGE | COLLECTORS
   | HOLD | PROBLEMS | SILENCE | SILENCES | WEBHOOK | WEBHOOKS | HISTORY | HOURS | PROBLEM | RETIRE | WORKING
   | USING | VALUES | VARIABLES | VERIFY | VERSION | WHEN | WHERE | WITH

@@ -64,6 +64,7 @@ public final class MisleadingTimes {
     return statement instanceof SqlGrammar.DeleteDataContext
         || statement instanceof SqlGrammar.SetTtlContext
         || statement instanceof SqlGrammar.RecomputeContinuousQueryContext
+        || statement.getChild(0) instanceof SqlGrammar.RecomputeSendersContext
         || statement instanceof SqlGrammar.RepairPipeContext
         || (statement.getChild(0) instanceof SqlGrammar.CompareSendersContext compare
             && compare.REPAIR() != null);

@@ -141,4 +141,15 @@ final class SelectionBuilder {
     }
     return where.times();
   }
+
+  /** Returns the times of a recomputation, which must be given. */
+  TimeRange recomputed(SqlGrammar.ConditionContext condition, String statement) {
+    TimeRange times = timesOf(condition, statement);
+    if (condition == null || times.empty()) {
+      throw ParseRefusal.semantic(
+          statement
+              + " requires a time range that is not empty, such as WHERE time >= now() - 30d.");
+    }
+    return times;
+  }
 }

@@ -251,11 +251,7 @@ public final class StatementBuilder extends ClusterBuilder {
   public Statement visitRecomputeContinuousQuery(
       SqlGrammar.RecomputeContinuousQueryContext context) {
     TimeRange times =
-        new SelectionBuilder(moment).timesOf(context.condition(), "RECOMPUTE CONTINUOUS QUERY");
-    if (context.condition() == null || times.empty()) {
-      throw ParseRefusal.semantic(
-          "RECOMPUTE CONTINUOUS QUERY requires a time range that is not empty, such as WHERE time >= now() - 30d.");
-    }
+        new SelectionBuilder(moment).recomputed(context.condition(), "RECOMPUTE CONTINUOUS QUERY");
     return new ContinuousQueryStatement.Recompute(
         Words.name(context.identifier()), times, context.force != null);
   }

@@ -17,6 +17,26 @@ public sealed interface ManagementStatement extends Statement {
   record Reset(String senders, String pipe, List<String> attributes)
       implements ManagementStatement {}
 
+  /** [EXPLAIN] ALTER SENDERS senders [PIPE pipe] REVERT [attribute, ...] TO VERSION version. */
+  record Revert(String senders, String pipe, List<String> attributes, long version, boolean dryRun)
+      implements ManagementStatement {}
+
+  /** START SENDERS senders [PIPE pipe]. */
+  record Start(String senders, String pipe) implements ManagementStatement {}
+
+  /** RETRY SENDERS senders [PIPE pipe] QUARANTINE. */
+  record Retry(String senders, String pipe) implements ManagementStatement {}
+
+  /** RECOMPUTE SENDERS senders CONTINUOUS QUERY name [FORCE] WHERE time range. */
+  record Recompute(String senders, ContinuousQueryStatement.Recompute query)
+      implements ManagementStatement {}
+
+  /** SHOW SENDER VERSIONS [senders]. */
+  record ShowVersions(String senders, Slice rows) implements ManagementStatement {}
+
+  /** SHOW SENDER CONFIGURATION [senders]. */
+  record ShowRunning(String senders) implements ManagementStatement {}
+
   /** VERIFY or REPAIR SENDERS senders [WHERE time range]. */
   record Compare(String senders, boolean repair, TimeRange times) implements ManagementStatement {}
 

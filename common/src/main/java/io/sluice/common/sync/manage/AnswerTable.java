@@ -16,7 +16,7 @@ public record AnswerTable(List<String> columns, List<List<String>> rows) {
   public static final int BYTES_MAX = 32 << 10;
 
   private static final int PLAIN_BYTES_MAX = 256 << 10;
-  private static final int CELL_CHARS_MAX = 1_000;
+  public static final int CELL_CHARS_MAX = 1_000;
   private static final int COLUMNS_MAX = 32;
 
   /** Shortens the texts and removes their control characters. */

@@ -1,7 +1,9 @@
 package io.sluice.common.sync.manage;
 
+import io.sluice.common.feature.Feature;
 import io.sluice.common.path.PatternList;
 import io.sluice.common.sync.ManagedKind;
+import io.sluice.common.sync.ManagedSelection;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.sync.SinkAttribute;
 import io.sluice.common.time.TimePrecision;
@@ -33,6 +35,11 @@ public sealed interface Directive {
 
   /** Returns what the sender must allow in addition to its managed selection. */
   Optional<ManagedKind> needs();
+
+  /** Returns the feature that the sender needs to understand this directive. */
+  default Feature feature() {
+    return needs().map(ManagedKind::feature).orElse(Feature.SENDER_MANAGEMENT);
+  }
 
   /**
    * Returns whether this is the value of a {@link ManagedKind}, which is not stored in the pipe or
@@ -75,6 +82,25 @@ public sealed interface Directive {
       return "%s #%08x".formatted(SenderStatus.shown(value, SUMMARY_CHARS), value.hashCode());
     }
 
+    /**
+     * Returns the value as a sender reports it after it has applied the setting.
+     *
+     * @return empty if the value is invalid
+     */
+    public Optional<String> reported() {
+      try {
+        String canonical =
+            attribute.equals(SELECTION)
+                ? ManagedSelection.parse(value).toString()
+                : SinkAttribute.ofKey(attribute)
+                    .map(one -> one.parse(value))
+                    .orElseGet(this::summary);
+        return Optional.of(SenderStatus.shown(canonical, VALUE_CHARS_MAX));
+      } catch (IllegalArgumentException invalid) {
+        return Optional.empty();
+      }
+    }
+
     @Override
     public String text(TimePrecision precision) {
       return text(attribute, summary());
@@ -99,13 +125,26 @@ public sealed interface Directive {
   /**
    * Work that the sender is to do once.
    *
-   * @param selection the points that FETCH or SERIES asks for, or the times that VERIFY or REPAIR
-   *     compares
+   * @param selection the points that FETCH or SERIES asks for, or the times of VERIFY, REPAIR or
+   *     RECOMPUTE
+   * @param query the continuous query of RECOMPUTE; otherwise empty
+   * @param force whether RECOMPUTE includes the windows whose rows are incomplete
    */
-  record Request(long id, String user, Kind kind, PipeSelection selection) implements Directive {
+  record Request(
+      long id, String user, Kind kind, PipeSelection selection, String query, boolean force)
+      implements Directive {
+    public Request(long id, String user, Kind kind, PipeSelection selection) {
+      this(id, user, kind, selection, "", false);
+    }
+
     @Override
     public Directive withId(long other) {
-      return new Request(other, user, kind, selection);
+      return new Request(other, user, kind, selection, query, force);
+    }
+
+    public Request withTimes(TimeRange times) {
+      return new Request(
+          id, user, kind, new PipeSelection(selection.patterns(), times), query, force);
     }
 
     /** Returns whether it compares only some times. A sender before 0.6.0 would compare all. */
@@ -116,7 +155,15 @@ public sealed interface Directive {
 
     @Override
     public Optional<ManagedKind> needs() {
-      return Optional.ofNullable(kind.inspected);
+      return Optional.ofNullable(kind.needed);
+    }
+
+    @Override
+    public Feature feature() {
+      if (isRangedComparison()) {
+        return Feature.RANGED_COMPARISONS;
+      }
+      return kind == Kind.SETTINGS ? Feature.REMOTE_OPERATIONS : Directive.super.feature();
     }
 
     @Override
@@ -127,6 +174,10 @@ public sealed interface Directive {
             + (selection.equals(PipeSelection.ALL)
                 ? ""
                 : " " + PatternList.join(selection.patterns()));
+      }
+      if (kind == Kind.RECOMPUTE) {
+        return "RECOMPUTE %s%s %s"
+            .formatted(query, force ? " FORCE" : "", precision.describe(selection.times()));
       }
       if (kind != Kind.FETCH) {
         return kind + (isRangedComparison() ? " " + precision.describe(selection.times()) : "");
@@ -141,27 +192,36 @@ public sealed interface Directive {
 
   /** The kinds of request. The codes are stored and sent. */
   enum Kind {
-    VERIFY(1, null),
-    REPAIR(2, null),
-    FETCH(3, null),
-    SERIES(4, ManagedKind.SERIES),
-    PIPE_DETAILS(5, ManagedKind.PIPE_DETAILS),
-    NODE_LOG(6, ManagedKind.LOG),
-    SYNC_LOG(7, ManagedKind.LOG),
-    CONTINUOUS_QUERIES(8, ManagedKind.CONTINUOUS_QUERIES),
-    COLLECTORS(9, ManagedKind.OPCUA_NODES);
+    VERIFY(1, null, false),
+    REPAIR(2, null, false),
+    FETCH(3, null, false),
+    SERIES(4, ManagedKind.SERIES, true),
+    PIPE_DETAILS(5, ManagedKind.PIPE_DETAILS, true),
+    NODE_LOG(6, ManagedKind.LOG, true),
+    SYNC_LOG(7, ManagedKind.LOG, true),
+    CONTINUOUS_QUERIES(8, ManagedKind.CONTINUOUS_QUERIES, true),
+    COLLECTORS(9, ManagedKind.OPCUA_NODES, true),
+    START(10, ManagedKind.START_PIPE, false),
+    RETRY(11, ManagedKind.QUARANTINE, false),
+    RECOMPUTE(12, ManagedKind.RECOMPUTE, false),
+    QUARANTINE(13, ManagedKind.QUARANTINE, true),
+    USAGE(14, ManagedKind.USAGE, true),
+    /** Needs no opt-in of its own, because it returns only what the receiver has sent. */
+    SETTINGS(15, null, true);
 
     final int code;
-    private final ManagedKind inspected;
+    private final ManagedKind needed;
+    private final boolean inspection;
 
-    Kind(int code, ManagedKind inspected) {
+    Kind(int code, ManagedKind needed, boolean inspection) {
       this.code = code;
-      this.inspected = inspected;
+      this.needed = needed;
+      this.inspection = inspection;
     }
 
     /** Returns whether the sender answers with an {@link AnswerTable}. */
     public boolean isInspection() {
-      return inspected != null;
+      return inspection;
     }
   }
 }

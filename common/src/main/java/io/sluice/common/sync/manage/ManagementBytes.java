@@ -49,6 +49,10 @@ public final class ManagementBytes {
       out.writeUTF(PatternList.join(request.selection().patterns()));
       out.writeLong(request.selection().times().first());
       out.writeLong(request.selection().times().last());
+      if (request.kind() == Directive.Kind.RECOMPUTE) {
+        out.writeUTF(request.query());
+        out.writeBoolean(request.force());
+      }
     }
   }
 
@@ -94,8 +98,10 @@ public final class ManagementBytes {
     try {
       List<PathPattern> patterns =
           PatternList.split(in.readUTF(), ITEMS_MAX).stream().map(PatternList::pattern).toList();
-      var times = new TimeRange(in.readLong(), in.readLong());
-      return new Directive.Request(id, user, kind, new PipeSelection(patterns, times));
+      var selection = new PipeSelection(patterns, new TimeRange(in.readLong(), in.readLong()));
+      return kind == Directive.Kind.RECOMPUTE
+          ? new Directive.Request(id, user, kind, selection, in.readUTF(), in.readBoolean())
+          : new Directive.Request(id, user, kind, selection);
     } catch (IllegalArgumentException e) {
       throw new IOException("a request has an invalid selection", e);
     }

@@ -37,13 +37,9 @@ public record OptIn(ManagedSelection selection, Set<ManagedKind> kinds, List<Pip
       return Optional.of("The sink has no pipe.");
     }
     if (directive instanceof Directive.Setting setting && setting.freesDelivered()) {
-      return sent.stream()
-          .flatMap(pipe -> selection.firstOutside(pipe).stream())
-          .findFirst()
-          .map(
-              path ->
-                  "The pipe sends %s, which is outside the sender's managed_selection '%s'. Set free_delivered at the sender."
-                      .formatted(path, selection));
+      return sentOutside("Set free_delivered at the sender.");
+    } else if (kind == ManagedKind.START_PIPE) {
+      return sentOutside("Narrow its selection with ALTER SENDERS, or start it at the sender.");
     }
     for (PathPattern path : paths) {
       if (!selection.includes(path)) {
@@ -63,6 +59,16 @@ public record OptIn(ManagedSelection selection, Set<ManagedKind> kinds, List<Pip
       }
     }
     return Optional.empty();
+  }
+
+  private Optional<String> sentOutside(String remedy) {
+    return sent.stream()
+        .flatMap(pipe -> selection.firstOutside(pipe).stream())
+        .findFirst()
+        .map(
+            path ->
+                "The pipe sends %s, which is outside the sender's managed_selection '%s'. %s"
+                    .formatted(path, selection, remedy));
   }
 
   private boolean isSent(PathPattern path) {

@@ -74,6 +74,11 @@ public record Outcomes(List<Outcome> all) {
             .toList());
   }
 
+  /** Returns the outcome of the latest setting of an attribute. */
+  public Optional<Outcome> latestOf(String attribute) {
+    return all.stream().filter(outcome -> outcome.attribute().equals(attribute)).findFirst();
+  }
+
   /** Returns the outcome of exactly this directive. */
   public Optional<Outcome> of(Directive directive) {
     return latestOf(directive).filter(outcome -> outcome.id() == directive.id());
@@ -105,12 +110,10 @@ public record Outcomes(List<Outcome> all) {
   }
 
   private Optional<Outcome> latestOf(Directive directive) {
-    return all.stream()
-        .filter(
-            outcome ->
-                directive instanceof Directive.Setting setting
-                    ? outcome.attribute().equals(setting.attribute())
-                    : outcome.isRequest() && outcome.id() == directive.id())
-        .findFirst();
+    return directive instanceof Directive.Setting setting
+        ? latestOf(setting.attribute())
+        : all.stream()
+            .filter(outcome -> outcome.isRequest() && outcome.id() == directive.id())
+            .findFirst();
   }
 }

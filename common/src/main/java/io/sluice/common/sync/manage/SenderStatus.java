@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -72,6 +73,25 @@ public record SenderStatus(
     return ManagedKind.listedIn(isManaged() ? settings.getOrDefault(KINDS, "") : "");
   }
 
+  /** Returns the value of a setting, or empty if the texts of this status were omitted. */
+  public Optional<String> valueOf(String attribute) {
+    return settings.containsKey(Directive.Setting.SELECTION)
+        ? Optional.of(
+            settings.getOrDefault(
+                attribute, SinkAttribute.ofKey(attribute).map(SenderStatus::defaultOf).orElse("")))
+        : Optional.empty();
+  }
+
+  private static String defaultOf(SinkAttribute attribute) {
+    return attribute == SinkAttribute.FREE_DELIVERED ? "false" : attribute.defaultText();
+  }
+
+  /** Returns whether the sender has the value of a setting. */
+  public boolean has(Directive.Setting setting) {
+    Optional<String> value = valueOf(setting.attribute());
+    return value.isPresent() && value.equals(setting.reported());
+  }
+
   /** Returns this status with other outcomes. */
   public SenderStatus with(Outcomes other) {
     return new SenderStatus(
@@ -87,7 +107,7 @@ public record SenderStatus(
     return new SenderStatus(
         isManaged() ? OMITTED : "",
         settings.containsKey(KINDS)
-            ? Map.of(KINDS, shown(settings.get(KINDS), 2 * NAME_CHARS_MAX))
+            ? Map.of(KINDS, shown(settings.get(KINDS), 4 * NAME_CHARS_MAX))
             : Map.of(),
         new Outcomes(states),
         freeDiskBytes,

@@ -155,6 +155,12 @@ class FrameBytesTest {
     frames.put("room", new Frame.Room(new SeriesRoom(1, 2, 3)));
     frames.put("inspected", new Frame.Inspected(5, ByteBuffer.wrap(new byte[] {1, 2})));
     frames.put("directives", new Frame.Directives(List.of(setting, request)));
+    frames.put(
+        "recompute",
+        new Frame.Directives(
+            List.of(
+                new Directive.Request(
+                    7, "u", Directive.Kind.RECOMPUTE, request.selection(), "q", true))));
     var uploaded =
         new StoredSeries(
             "root.a.d", "s", true, TSDataType.INT32, TSEncoding.PLAIN, CompressionType.LZ4);

@@ -1,6 +1,7 @@
 package io.sluice.confignode.core.metadata;
 
 import io.sluice.common.collect.PersistentMap;
+import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.ReceivedSetting;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,32 +17,61 @@ import java.util.List;
 public record ManagementImage(
     PersistentMap<String, StoredDirective> directives,
     PersistentMap<String, SenderHistory> histories,
-    PersistentMap<String, ReceivedSetting> received) {
+    PersistentMap<String, ReceivedSetting> received,
+    SettingsHistory past) {
   static final ManagementImage EMPTY =
-      new ManagementImage(PersistentMap.empty(), PersistentMap.empty(), PersistentMap.empty());
+      new ManagementImage(
+          PersistentMap.empty(),
+          PersistentMap.empty(),
+          PersistentMap.empty(),
+          SettingsHistory.EMPTY);
 
   ManagementImage with(StoredDirective stored) {
-    return new ManagementImage(directives.with(stored.key(), stored), histories, received);
+    return new ManagementImage(directives.with(stored.key(), stored), histories, received, past);
   }
 
   ManagementImage with(String sender, SenderHistory history) {
-    return new ManagementImage(directives, histories.with(sender, history), received);
+    return new ManagementImage(directives, histories.with(sender, history), received, past);
   }
 
   ManagementImage withoutDirective(String key) {
-    return new ManagementImage(directives.without(key), histories, received);
+    return new ManagementImage(directives.without(key), histories, received, past);
   }
 
   ManagementImage withoutHistory(String sender) {
-    return new ManagementImage(directives, histories.without(sender), received);
+    return new ManagementImage(directives, histories.without(sender), received, past);
   }
 
   ManagementImage withReceived(PersistentMap<String, ReceivedSetting> changed) {
-    return new ManagementImage(directives, histories, changed);
+    return new ManagementImage(directives, histories, changed, past);
+  }
+
+  ManagementImage with(SettingsHistory changed) {
+    return new ManagementImage(directives, histories, received, changed);
+  }
+
+  ManagementImage ending(String key, long version) {
+    StoredDirective stored = directives.get(key);
+    return stored == null
+        ? this
+        : withoutDirective(key).with(past.with(new FormerSetting(stored, version)));
+  }
+
+  ManagementImage resuming(String key) {
+    FormerSetting former = past.former().get(key);
+    return former == null ? this : with(former.stored()).with(past.withoutFormer(key));
+  }
+
+  /** Returns the directives that are settings, oldest first. */
+  public List<StoredDirective> settings() {
+    return directives.values().stream()
+        .filter(stored -> stored.directive() instanceof Directive.Setting)
+        .sorted(StoredDirective.OLDEST_FIRST)
+        .toList();
   }
 
   List<MetadataRecord> asRecords() {
-    List<MetadataRecord> records = new ArrayList<>();
+    List<MetadataRecord> records = new ArrayList<>(past.asRecords());
     directives.values().forEach(stored -> records.add(new MetadataRecord.DirectiveSet(stored)));
     histories.forEach(
         (sender, history) -> records.add(new MetadataRecord.SenderHistorySet(sender, history)));

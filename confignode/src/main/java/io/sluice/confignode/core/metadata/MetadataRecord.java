@@ -234,6 +234,38 @@ public sealed interface MetadataRecord {
     }
   }
 
+  /** A statement has changed the settings for senders. */
+  record VersionAdded(SettingsVersion version) implements OfManagement {
+    @Override
+    public ClusterImage replayOn(ClusterImage image) {
+      return image.with(image.management().with(image.management().past().with(version)));
+    }
+  }
+
+  /** The versions up to this number are forgotten, with the settings that they have ended. */
+  record VersionsGone(long last) implements OfManagement {
+    @Override
+    public ClusterImage replayOn(ClusterImage image) {
+      return image.with(image.management().with(image.management().past().after(last)));
+    }
+  }
+
+  /** A version has replaced or withdrawn a setting. */
+  record SettingEnded(String key, long version) implements OfManagement {
+    @Override
+    public ClusterImage replayOn(ClusterImage image) {
+      return image.with(image.management().ending(key, version));
+    }
+  }
+
+  /** A setting that had ended is stored again. */
+  record SettingResumed(String key) implements OfManagement {
+    @Override
+    public ClusterImage replayOn(ClusterImage image) {
+      return image.with(image.management().resuming(key));
+    }
+  }
+
   /** The status or the outages of the sender with this key have changed. */
   record SenderHistorySet(String sender, SenderHistory history) implements OfManagement {
     @Override

@@ -16,6 +16,19 @@ public record SenderScope(String senders, String pipe) {
     senders = isClusterId(senders) ? senders.toLowerCase(Locale.ROOT) : senders;
   }
 
+  /** Returns the scope of exactly one pipe of one cluster. */
+  public static SenderScope of(Sender.Profile sender) {
+    return new SenderScope(sender.clusterId().toString(), sender.pipe());
+  }
+
+  public boolean isPattern() {
+    return new NamePattern(senders).hasWildcard();
+  }
+
+  public boolean isClusterId() {
+    return isClusterId(senders);
+  }
+
   private static boolean isClusterId(String text) {
     return text.length() == 36
         && text.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");

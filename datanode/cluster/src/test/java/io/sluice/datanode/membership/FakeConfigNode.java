@@ -46,6 +46,7 @@ import io.sluice.common.rpc.RegisterConfigNodeResp;
 import io.sluice.common.rpc.RegisterDataNodeReq;
 import io.sluice.common.rpc.RegisterDataNodeResp;
 import io.sluice.common.rpc.RevokeSenderResp;
+import io.sluice.common.rpc.RunningSettingsResp;
 import io.sluice.common.rpc.SavedViewInfo;
 import io.sluice.common.rpc.SavedViewsResp;
 import io.sluice.common.rpc.SenderDevicesResp;
@@ -55,6 +56,8 @@ import io.sluice.common.rpc.SendersReport;
 import io.sluice.common.rpc.SendersReportResp;
 import io.sluice.common.rpc.SendersResp;
 import io.sluice.common.rpc.SetConfigurationReq;
+import io.sluice.common.rpc.SettingVersionsResp;
+import io.sluice.common.rpc.SettingsChange;
 import io.sluice.common.rpc.SpaceQuotaInfo;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.rpc.TemplateInfo;
@@ -660,6 +663,21 @@ public class FakeConfigNode implements ConfigNodeService.Iface {
 
   @Override
   public Status acceptSettings(List<ByteBuffer> settings, List<ReceivedQuery> queries) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public DirectResp alterSenders(SettingsChange change) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public SettingVersionsResp getSettingVersions(String senders, long rowsMax) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public RunningSettingsResp getRunningSettings(String senders) {
     throw new UnsupportedOperationException();
   }
 }

@@ -1,6 +1,5 @@
 package io.sluice.datanode.continuous;
 
-import io.sluice.common.continuous.ResultState;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.net.LogText;
 import io.sluice.common.path.PathPattern;
@@ -28,6 +27,7 @@ import io.sluice.datanode.statement.ContinuousQueries;
 import io.sluice.datanode.statement.StatementContext;
 import io.sluice.datanode.statement.UserView;
 import io.sluice.datanode.statement.UserViews;
+import io.sluice.datanode.task.TaskProgress;
 import io.sluice.sql.statement.CalendarWindows;
 import io.sluice.sql.statement.ContinuousQueryStatement;
 import io.sluice.sql.statement.GroupBy;
@@ -178,10 +178,15 @@ public final class ContinuousQueryStatements implements ContinuousQueries {
     }
   }
 
-  private void requireWithin(String statement, ManagedSelection allowed) throws StatusException {
-    if (!Footprint.bounds(QueryDefinitions.parse(statement, "UTC", regions.precision(), 0).query())
+  private boolean isWithin(String statement, ManagedSelection allowed) throws StatusException {
+    return Footprint.bounds(
+            QueryDefinitions.parse(statement, "UTC", regions.precision(), 0).query())
         .stream()
-        .allMatch(allowed::includes)) {
+        .allMatch(allowed::includes);
+  }
+
+  private void requireWithin(String statement, ManagedSelection allowed) throws StatusException {
+    if (!isWithin(statement, allowed)) {
       throw new StatusException(
           StatusCode.CONTINUOUS_QUERY_EXISTS,
           "The sender has a query of this name outside its managed_selection. Choose another name.");
@@ -215,6 +220,48 @@ public final class ContinuousQueryStatements implements ContinuousQueries {
 
   private String recompute(ContinuousQueryStatement.Recompute request, StatementContext context)
       throws StatusException {
+    beginRecomputation(request, context);
+    ContinuousQueryInfo query = awaitRecomputation(request.name(), done -> {});
+    if (isRecomputing(query)) {
+      return "The recomputation continues. SHOW CONTINUOUS QUERIES lists it until it has finished."
+          + (query.isSetLastError()
+              ? " Its latest attempt has failed: " + query.getLastError()
+              : "");
+    }
+    return noteOnSkipped(query, request, context);
+  }
+
+  /** Recomputes a query for a receiver, and returns the result when it has finished. */
+  public String recomputeWithin(
+      ManagedSelection allowed,
+      ContinuousQueryStatement.Recompute request,
+      StatementContext context,
+      TaskProgress progress)
+      throws StatusException {
+    Optional<ContinuousQueryInfo> named =
+        list().stream().filter(one -> one.getName().equals(request.name())).findAny();
+    if (named.isEmpty() || !isWithin(named.get().getStatement(), allowed)) {
+      throw new StatusException(
+          StatusCode.NO_SUCH_CONTINUOUS_QUERY,
+          "The sender has no continuous query %s within its managed_selection."
+              .formatted(request.name()));
+    }
+
+    beginRecomputation(request, context);
+    while (true) {
+      ContinuousQueryInfo query = awaitRecomputation(request.name(), progress);
+      if (!isRecomputing(query)) {
+        return ("The results were recomputed. " + noteOnSkipped(query, request, context)).strip();
+      } else if (query.isSetLastError()) {
+        throw new StatusException(
+            StatusCode.EXECUTE_ERROR,
+            "The sender keeps trying, but its latest attempt has failed: " + query.getLastError());
+      }
+    }
+  }
+
+  private void beginRecomputation(
+      ContinuousQueryStatement.Recompute request, StatementContext context) throws StatusException {
     regions.features().require(Feature.RESULT_STATES);
     ContinuousQueryInfo query = find(request.name());
     ContinuousQueryStatement.Create definition =
@@ -235,26 +282,35 @@ public final class ContinuousQueryStatements implements ContinuousQueries {
                     request.times().first(),
                     request.times().last(),
                     request.force())));
+  }
+
+  /** Returns a query when its recomputation has finished, or after {@link #RECOMPUTE_WAIT_MS}. */
+  private ContinuousQueryInfo awaitRecomputation(String name, TaskProgress progress)
+      throws StatusException {
     Backoff wait = Backoff.within(MonotonicClock.SYSTEM, RECOMPUTE_WAIT_MS, POLL_MS);
     while (true) {
-      query = find(request.name());
-      ResultState state = QueryTable.resultsOf(query);
-      if (state.request().isEmpty()) {
-        String skipped = new QueryTable(timeBase(context)).skipped(query, request.times());
-        return skipped.isEmpty()
-            ? ""
-            : "Skipped: "
-                + skipped
-                + ". Add FORCE to compute these windows from the rows that exist.";
-      } else if (wait.expired()) {
-        return "The recomputation continues. SHOW CONTINUOUS QUERIES lists it until it has finished."
-            + (query.isSetLastError()
-                ? " Its latest attempt has failed: " + query.getLastError()
-                : "");
+      ContinuousQueryInfo query = find(name);
+      if (!isRecomputing(query) || wait.expired()) {
+        return query;
       }
+      progress.report("recomputing");
       wait.pause(
           e -> new StatusException(StatusCode.INTERNAL_ERROR, "This DataNode is stopping.", e));
     }
+  }
+
+  private static boolean isRecomputing(ContinuousQueryInfo query) {
+    return !QueryTable.resultsOf(query).request().isEmpty();
+  }
+
+  private String noteOnSkipped(
+      ContinuousQueryInfo query,
+      ContinuousQueryStatement.Recompute request,
+      StatementContext context) {
+    String skipped = new QueryTable(timeBase(context)).skipped(query, request.times());
+    return skipped.isEmpty()
+        ? ""
+        : "Skipped: " + skipped + ". Add FORCE to compute these windows from the rows that exist.";
   }
 
   @Override

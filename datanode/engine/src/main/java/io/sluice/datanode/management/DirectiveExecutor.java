@@ -64,12 +64,13 @@ public record DirectiveExecutor(
         parser.parse(
             settings.stream().filter(setting -> !(frees && setting.freesDelivered())).toList())) {
       parsed.add(
-          one.setting().needs().orElse(null) == ManagedKind.OPCUA_NODES
+          one.setting().needs().filter(ManagedKind::isOfCollectors).isPresent()
               ? withCollectors(one.setting(), optIn)
               : one);
     }
     rejectIf(ParsedSetting.obstacle(parsed, optIn, received(pipe, ManagedKind.TTL)));
     for (ParsedSetting one : parsed) {
+      inspections.regions().features().require(one.setting().feature());
       checkAgainstCluster(pipe, one);
     }
     List<ByteBuffer> accepted =
@@ -91,7 +92,8 @@ public record DirectiveExecutor(
       throws StatusException {
     List<PathPattern> paths = new ArrayList<>();
     AnswerTable collectors = inspections.collectors(optIn.selection());
-    for (String name : parser.collectorNodes().collectorsOf(setting.value())) {
+    for (String name :
+        parser.collectorNodes().collectorsOf(setting.needs().orElseThrow(), setting.value())) {
       rejectIf(optIn.obstacle(setting, List.of()));
       List<PathPattern> series =
           collectors.rows().stream()
@@ -154,9 +156,34 @@ public record DirectiveExecutor(
     List<PathPattern> series =
         namesSeries ? request.selection().patterns() : optIn.selection().patterns();
     rejectIf(optIn.obstacle(request, series));
-    return request.isInspection()
-        ? inspections.answer(request, pipe, new ManagedSelection(series), queryNames(pipe))
-        : new Result(pipes.run(pipe, request, upload, progress), Optional.empty());
+    if (request.isInspection()) {
+      List<ReceivedSetting> received =
+          ManagedKind.SETTINGS.stream().flatMap(kind -> received(pipe, kind).stream()).toList();
+      return inspections.answer(request, pipe, new ManagedSelection(series), received);
+    }
+    Outcome outcome =
+        switch (request.kind()) {
+          case START -> done(request, pipes.start(pipe));
+          case RETRY -> done(request, pipes.release(pipe));
+          case RECOMPUTE -> done(request, recompute(request, optIn, progress));
+          case FETCH -> done(request, pipes.fetch(pipe, request.selection(), upload, progress));
+          default -> pipes.compare(pipe, request, progress);
+        };
+    return new Result(outcome, Optional.empty());
+  }
+
+  private static Outcome done(Directive request, String result) {
+    return Outcome.of(request, Outcome.State.DONE, result);
+  }
+
+  private String recompute(Directive.Request request, OptIn optIn, TaskProgress progress)
+      throws StatusException {
+    return queries.recomputeWithin(
+        optIn.selection(),
+        new ContinuousQueryStatement.Recompute(
+            request.query(), request.selection().times(), request.force()),
+        asRoot(),
+        progress);
   }
 
   private List<String> queryNames(PipeInfo pipe) {

@@ -14,6 +14,7 @@ import io.sluice.common.sync.StoredSeries;
 import io.sluice.common.sync.manage.AnswerTable;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.Outcome;
+import io.sluice.common.sync.manage.ReceivedSetting;
 import io.sluice.datanode.request.SeriesRequest;
 import io.sluice.datanode.result.ResultColumn;
 import io.sluice.datanode.result.StatementResult;
@@ -25,6 +26,7 @@ import io.sluice.sql.statement.ClusterStatement;
 import io.sluice.sql.statement.ContinuousQueryStatement;
 import io.sluice.sql.statement.PipeStatement;
 import io.sluice.sql.statement.Slice;
+import io.sluice.sql.statement.Statement;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.read.RowBlocks;
 import java.nio.file.Path;
@@ -41,14 +43,22 @@ public record Inspections(StatementExecutor statements, ClusterRegions regions, 
   private static final int VALUE_CHARS_MAX = 100;
 
   DirectiveExecutor.Result answer(
-      Directive.Request request, PipeInfo pipe, ManagedSelection visible, List<String> queries)
+      Directive.Request request,
+      PipeInfo pipe,
+      ManagedSelection visible,
+      List<ReceivedSetting> received)
       throws StatusException {
-    boolean isLog = request.needs().orElseThrow() == ManagedKind.LOG;
+    boolean isLog = request.needs().orElse(null) == ManagedKind.LOG;
     AnswerTable all =
         switch (request.kind()) {
           case SERIES -> series(visible);
-          case PIPE_DETAILS -> details(pipe);
-          case CONTINUOUS_QUERIES -> queries(queries);
+          case PIPE_DETAILS ->
+              table(new PipeStatement.Details(pipe.getName(), List.of(), Slice.ALL));
+          case QUARANTINE -> quarantine(pipe, visible);
+          case USAGE -> table(new ClusterStatement.ShowUsage());
+          case SETTINGS -> settings(received);
+          case CONTINUOUS_QUERIES ->
+              queries(received.stream().flatMap(one -> one.queries().stream()).toList());
           case COLLECTORS -> collectors(visible);
           case SYNC_LOG -> new LogTail(visible).of(logs.resolve("sync.log"));
           default -> new LogTail(visible).of(logs.resolve("node.log"));
@@ -63,25 +73,42 @@ public record Inspections(StatementExecutor statements, ClusterRegions regions, 
         Optional.of(sent));
   }
 
-  private AnswerTable details(PipeInfo pipe) throws StatusException {
-    return table(
-        statements.execute(
-            new PipeStatement.Details(pipe.getName(), List.of(), new Slice(0, 0)),
-            DirectiveExecutor.asRoot()));
+  private AnswerTable quarantine(PipeInfo pipe, ManagedSelection visible) throws StatusException {
+    AnswerTable all = table(new PipeStatement.Quarantine(pipe.getName()));
+    int series = all.columns().indexOf("Series");
+    return new AnswerTable(
+        all.columns(),
+        all.rows().stream()
+            .filter(row -> visible.includes(PathPattern.parse(row.get(series))))
+            .toList());
+  }
+
+  /** A line that is too long for a cell continues in rows with the same number. */
+  private static AnswerTable settings(List<ReceivedSetting> received) {
+    List<List<String>> rows = new ArrayList<>();
+    for (ReceivedSetting one : received) {
+      int number = 0;
+      for (String line : one.setting().value().lines().toList()) {
+        number++;
+        for (int at = 0; at < line.length(); at += AnswerTable.CELL_CHARS_MAX) {
+          String text =
+              line.substring(at, Math.min(at + AnswerTable.CELL_CHARS_MAX, line.length()));
+          rows.add(List.of(one.setting().attribute(), String.valueOf(number), text));
+        }
+      }
+    }
+    return new AnswerTable(List.of("Attribute", "Line", "Text"), rows);
   }
 
   private AnswerTable queries(List<String> names) throws StatusException {
-    AnswerTable all =
-        table(statements.execute(new ContinuousQueryStatement.Show(), DirectiveExecutor.asRoot()));
+    AnswerTable all = table(new ContinuousQueryStatement.Show());
     return new AnswerTable(
         all.columns(), all.rows().stream().filter(row -> names.contains(row.get(0))).toList());
   }
 
   /** Returns the rows of SHOW COLLECTORS whose series are all visible. */
   AnswerTable collectors(ManagedSelection visible) throws StatusException {
-    AnswerTable all =
-        table(
-            statements.execute(new ClusterStatement.ShowCollectors(), DirectiveExecutor.asRoot()));
+    AnswerTable all = table(new ClusterStatement.ShowCollectors());
     // The receiver adds the sender's name as Name.
     return new AnswerTable(
         all.columns().stream().map(column -> column.equals("Name") ? "Collector" : column).toList(),
@@ -145,8 +172,8 @@ public record Inspections(StatementExecutor statements, ClusterRegions regions, 
     }
   }
 
-  private static AnswerTable table(StatementResult result) throws StatusException {
-    var shown = (StatementResult.Rows) result;
+  private AnswerTable table(Statement statement) throws StatusException {
+    var shown = (StatementResult.Rows) statements.execute(statement, DirectiveExecutor.asRoot());
     List<List<String>> rows = new ArrayList<>();
     try (RowBlocks blocks = shown.blocks()) {
       for (TsBlock block = blocks.next(); block != null; block = blocks.next()) {

@@ -6,6 +6,7 @@ import io.sluice.common.rights.Privilege;
 import io.sluice.common.sync.ManagedKind;
 import io.sluice.datanode.query.Paths;
 import io.sluice.datanode.query.into.IntoQueries;
+import io.sluice.sql.expression.Attribute;
 import io.sluice.sql.statement.ClusterStatement;
 import io.sluice.sql.statement.ConfigurationStatement;
 import io.sluice.sql.statement.ContinuousQueryStatement;
@@ -152,6 +153,11 @@ public final class StatementNeeds {
               ManagementStatement.ShowAnswer.class,
               Need.of(Privilege.MAINTAIN).and(Need.of(Operation.READ_POINTS))),
           Map.entry(ManagementStatement.Reset.class, Need.of(Privilege.CREATE_PIPE)),
+          Map.entry(ManagementStatement.Start.class, Need.of(Privilege.START_PIPE)),
+          Map.entry(ManagementStatement.Retry.class, Need.of(Privilege.START_PIPE)),
+          Map.entry(ManagementStatement.Recompute.class, Need.of(Privilege.MAINTAIN)),
+          Map.entry(ManagementStatement.ShowVersions.class, Need.of(Privilege.SHOW_PIPES)),
+          Map.entry(ManagementStatement.ShowRunning.class, Need.of(Privilege.SHOW_PIPES)),
           Map.entry(ManagementStatement.Compare.class, Need.of(Privilege.MAINTAIN)),
           Map.entry(ManagementStatement.Fetch.class, Need.of(Privilege.MAINTAIN)),
           Map.entry(ManagementStatement.Stop.class, Need.of(Privilege.MAINTAIN)),
@@ -201,12 +207,11 @@ public final class StatementNeeds {
               .anyMatch(ConfigurationChange::controlsAccess);
       return access ? Need.ROOT : Need.of(Privilege.MAINTAIN);
     } else if (statement instanceof ManagementStatement.Set set) {
-      Need pipes = Need.of(Privilege.CREATE_PIPE);
-      return set.attributes().stream()
-              .anyMatch(
-                  one -> ManagedKind.ofSetting(one.name().toLowerCase(Locale.ROOT)).isPresent())
-          ? pipes.and(Need.of(Privilege.MAINTAIN))
-          : pipes;
+      return ofSenderSettings(set.attributes().stream().map(Attribute::name).toList());
+    } else if (statement instanceof ManagementStatement.Revert revert) {
+      return revert.dryRun()
+          ? Need.of(Privilege.SHOW_PIPES)
+          : ofSenderSettings(revert.attributes());
     } else if (statement instanceof Insert insert) {
       return Need.writing(() -> series(insert.device(), insert.measurements()));
     } else if (statement instanceof Select select) {
@@ -338,5 +343,15 @@ public final class StatementNeeds {
 
   private static List<PathPattern> series(List<String> device, List<String> measurements) {
     return measurements.stream().map(PathPattern.of(device)::child).toList();
+  }
+
+  /** An empty list stands for all attributes. */
+  private static Need ofSenderSettings(List<String> attributes) {
+    Need pipes = Need.of(Privilege.CREATE_PIPE);
+    return attributes.isEmpty()
+            || attributes.stream()
+                .anyMatch(name -> ManagedKind.ofSetting(name.toLowerCase(Locale.ROOT)).isPresent())
+        ? pipes.and(Need.of(Privilege.MAINTAIN))
+        : pipes;
   }
 }

@@ -133,7 +133,7 @@ public final class FakeCluster extends FakeDatabases {
             running,
             new DailyUsage(() -> 0, () -> 0, () -> 0),
             rules -> List.of(),
-            nodes -> Set.of(),
+            (kind, nodes) -> Set.of(),
             List::of),
         options,
         readings,

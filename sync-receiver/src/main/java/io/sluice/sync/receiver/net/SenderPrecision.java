@@ -3,7 +3,6 @@ package io.sluice.sync.receiver.net;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
-import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Refusal;
 import io.sluice.common.sync.manage.Directive;
@@ -67,12 +66,7 @@ final class SenderPrecision extends ChannelDuplexHandler {
 
   private Directive converted(Directive directive) {
     return directive instanceof Directive.Request request && !request.kind().isInspection()
-        ? new Directive.Request(
-            request.id(),
-            request.user(),
-            request.kind(),
-            new PipeSelection(
-                request.selection().patterns(), scale().toCoarse(request.selection().times())))
+        ? request.withTimes(scale().toCoarse(request.selection().times()))
         : directive;
   }
 }

@@ -1,9 +1,12 @@
 package io.sluice.datanode.statement.management;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.ManagedKind;
 import java.util.Set;
 
-/** Checks a choice of OPC UA variables, whose syntax only the collectors know. */
+/**
+ * Checks a choice of OPC UA variables or of their sampling, whose syntax only the collectors know.
+ */
 @FunctionalInterface
 public interface CollectorNodesCheck {
   /**
@@ -11,5 +14,5 @@ public interface CollectorNodesCheck {
    *
    * @throws StatusException with the line and the cause of every mistake
    */
-  Set<String> collectorsOf(String setting) throws StatusException;
+  Set<String> collectorsOf(ManagedKind kind, String setting) throws StatusException;
 }

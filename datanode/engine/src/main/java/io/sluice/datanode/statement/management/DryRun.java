@@ -6,7 +6,6 @@ import io.sluice.common.rpc.SenderPipe;
 import io.sluice.common.sync.ManagedKind;
 import io.sluice.common.sync.ManagedSelection;
 import io.sluice.common.sync.PipeSelection;
-import io.sluice.common.sync.SinkAttribute;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.ManagementBytes;
 import io.sluice.common.sync.manage.OptIn;
@@ -19,21 +18,26 @@ import io.sluice.datanode.result.StatementResult;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
  * Predicts from the senders' latest statuses what ALTER SENDERS would do.
  *
+ * @param changes returns the settings that a sender would get
  * @param ttls the stored TTL settings, by the summary that a sender reports
  */
-record DryRun(List<ParsedSetting> settings, Map<String, ReceivedSetting> ttls) {
+record DryRun(
+    Function<SenderPipe, List<ParsedSetting>> changes, Map<String, ReceivedSetting> ttls) {
   StatementResult of(List<SenderEvent> senders) {
     ResultTable table =
         new ResultTable().text("Name", "Pipe", "State", "Effect", "Detail", "ClusterId");
     for (SenderEvent sender : senders) {
       Prediction prediction =
           sender.isSetContent()
-              ? predict(Fields.decode(sender.getContent(), ManagementBytes::readStatus))
+              ? predict(
+                  Fields.decode(sender.getContent(), ManagementBytes::readStatus),
+                  changes.apply(sender.getPipe()))
               : new Prediction(Effect.REJECTED, sender.getText());
       SenderPipe pipe = sender.getPipe();
       table.row(
@@ -56,7 +60,7 @@ record DryRun(List<ParsedSetting> settings, Map<String, ReceivedSetting> ttls) {
 
   private record Prediction(Effect effect, String detail) {}
 
-  private Prediction predict(SenderStatus status) {
+  private Prediction predict(SenderStatus status, List<ParsedSetting> settings) {
     OptIn optIn;
     try {
       List<PathPattern> sent =
@@ -71,7 +75,7 @@ record DryRun(List<ParsedSetting> settings, Map<String, ReceivedSetting> ttls) {
       return new Prediction(Effect.UNKNOWN, "The sender's report was too long to be kept whole.");
     }
     List<ParsedSetting> changing =
-        settings.stream().filter(one -> !has(status, one.setting())).toList();
+        settings.stream().filter(one -> !status.has(one.setting())).toList();
     if (changing.isEmpty()) {
       return new Prediction(Effect.UNCHANGED, null);
     }
@@ -86,19 +90,7 @@ record DryRun(List<ParsedSetting> settings, Map<String, ReceivedSetting> ttls) {
         .orElseGet(() -> new Prediction(Effect.CHANGED, "Replaces " + present));
   }
 
-  private static boolean has(SenderStatus status, Directive.Setting setting) {
-    String wanted =
-        setting.attribute().equals(Directive.Setting.SELECTION)
-            ? ManagedSelection.parse(setting.value()).toString()
-            : SinkAttribute.ofKey(setting.attribute())
-                .map(attribute -> attribute.parse(setting.value()))
-                .orElseGet(setting::summary);
-    return wanted.equals(valueOf(status, setting.attribute()));
-  }
-
   private static String valueOf(SenderStatus status, String name) {
-    return status
-        .settings()
-        .getOrDefault(name, SinkAttribute.ofKey(name).map(SinkAttribute::defaultText).orElse(""));
+    return status.valueOf(name).orElse("");
   }
 }

@@ -67,9 +67,9 @@ public record SettingParser(
     ManagedKind kind = ManagedKind.ofSetting(setting.attribute()).orElse(null);
     if (kind == ManagedKind.MQTT_RULES) {
       return new ParsedSetting(setting, mqtt.affectedSeries(setting.value()));
-    } else if (kind == ManagedKind.OPCUA_NODES) {
+    } else if (kind != null && kind.isOfCollectors()) {
       // Only the sender knows the paths of its collectors.
-      collectorNodes.collectorsOf(setting.value());
+      collectorNodes.collectorsOf(kind, setting.value());
     } else if (kind == ManagedKind.TTL) {
       return ttls(setting);
     } else if (kind == ManagedKind.CONTINUOUS_QUERIES) {

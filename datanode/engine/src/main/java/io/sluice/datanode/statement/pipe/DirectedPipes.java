@@ -3,6 +3,7 @@ package io.sluice.datanode.statement.pipe;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.pipe.PipeScopeConverter;
 import io.sluice.common.rpc.PipeInfo;
+import io.sluice.common.rpc.PipeStatus;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.sync.manage.Directive;
@@ -107,36 +108,52 @@ public final class DirectedPipes {
             .formatted(before.address(), after.address(), problem));
   }
 
-  /** Carries out VERIFY, REPAIR or FETCH, and returns its result. */
-  public Outcome run(
-      PipeInfo pipe, Directive.Request request, HistoryUpload upload, TaskProgress progress)
-      throws StatusException {
-
-    if (request.kind() != Directive.Kind.FETCH) {
-      verification.awaitConnected(pipe.getName());
-      return verification
-          .compare(
-              pipe.getName(),
-              request.kind() == Directive.Kind.REPAIR,
-              request.selection().times(),
-              progress)
-          .outcome(request);
+  /** Carries out START SENDERS, and returns its result. */
+  public String start(PipeInfo pipe) throws StatusException {
+    if (pipe.getStatus() == PipeStatus.RUNNING) {
+      return "The pipe was already running.";
     }
+    pipes.execute(new PipeStatement.Start(pipe.getName()), ZoneOffset.UTC);
+    return "The pipe has started.";
+  }
 
-    ReceiverHistory.Fetched sent = upload.upload(pipe.getNumber(), request.selection(), progress);
+  /** Carries out RETRY SENDERS, and returns its result. */
+  public String release(PipeInfo pipe) throws StatusException {
+    int released = new PipeQuarantine(regions).retry(pipe.getName());
+    return released == 0
+        ? "No series was quarantined."
+        : "%d series released. Those that the receiver refuses again return to the quarantine."
+            .formatted(released);
+  }
+
+  /** Carries out VERIFY or REPAIR. */
+  public Outcome compare(PipeInfo pipe, Directive.Request request, TaskProgress progress)
+      throws StatusException {
+    verification.awaitConnected(pipe.getName());
+    return verification
+        .compare(
+            pipe.getName(),
+            request.kind() == Directive.Kind.REPAIR,
+            request.selection().times(),
+            progress)
+        .outcome(request);
+  }
+
+  /** Carries out FETCH, and returns its result. */
+  public String fetch(
+      PipeInfo pipe, PipeSelection points, HistoryUpload upload, TaskProgress progress)
+      throws StatusException {
+    ReceiverHistory.Fetched sent = upload.upload(pipe.getNumber(), points, progress);
     if (sent.series() == 0) {
       throw SinkAttributes.refused(
           "No series matches. Use the sender's own paths, without its prefix.");
     }
-    TimeRange freed = upload.freedTimes(request.selection());
-    return Outcome.of(
-        request,
-        Outcome.State.DONE,
-        "%d points of %d series stored, %d were present, %d bytes exchanged"
-                .formatted(sent.points(), sent.series(), sent.skippedPoints(), sent.bytes())
-            + (freed.empty()
-                ? ""
-                : "; the sender has already freed points " + precision().describe(freed)));
+    TimeRange freed = upload.freedTimes(points);
+    return "%d points of %d series stored, %d were present, %d bytes exchanged"
+            .formatted(sent.points(), sent.series(), sent.skippedPoints(), sent.bytes())
+        + (freed.empty()
+            ? ""
+            : "; the sender has already freed points " + precision().describe(freed));
   }
 
   /** Reads the pipe from the metadata, because its owner may just have withdrawn the permission. */

@@ -15,7 +15,9 @@ import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.entry.LogEntry;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.apache.tsfile.enums.TSDataType;
 
 /**
@@ -98,16 +100,23 @@ final class PipeQuarantine {
   }
 
   /**
-   * Releases the series in all regions with quarantined ones; the error names unreachable regions.
+   * Releases the quarantined series, and returns their number. The error names unreachable regions.
    */
-  StatementResult retry(String name) throws StatusException {
+  int retry(String name) throws StatusException {
     PipeDetailsResp pipe = regions.pipe(name);
     long number = pipe.getPipe().getNumber();
     List<String> untold = new ArrayList<>();
+    Set<String> released = new HashSet<>();
     for (PipeDetail detail : pipe.getDetails()) {
       try {
-        if (held(detail, number).stream().anyMatch(part -> part.series().held())) {
+        List<String> series =
+            held(detail, number).stream()
+                .filter(part -> part.series().held())
+                .map(part -> part.series().key().path())
+                .toList();
+        if (!series.isEmpty()) {
           rejoin(regions.access(detail), number);
+          released.addAll(series);
         }
       } catch (StatusException e) {
         untold.add("region " + detail.getRegion() + ": " + e.getMessage());
@@ -119,7 +128,7 @@ final class PipeQuarantine {
           "Some series are still quarantined. Run the statement again. Cause: "
               + String.join("; ", untold));
     }
-    return new StatementResult.Done();
+    return released.size();
   }
 
   private static void rejoin(RegionAccess region, long pipeNumber) throws StatusException {

@@ -119,7 +119,8 @@ public final class PipeStatements {
       return quarantine.show(held.name(), zone);
     }
     if (statement instanceof PipeStatement.RetryQuarantine retry) {
-      return quarantine.retry(retry.name());
+      quarantine.retry(retry.name());
+      return new StatementResult.Done();
     }
     if (statement instanceof PipeStatement.CreateIfAbsent conditional) {
       return createIfAbsent(conditional.create());

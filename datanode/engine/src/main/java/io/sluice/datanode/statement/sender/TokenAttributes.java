@@ -61,7 +61,9 @@ record TokenAttributes(
       throw invalid("allow requires manage, such as manage='root.**'.");
     }
     try {
-      return SinkAttribute.MANAGED_KINDS.parse(given.getOrDefault("allow", ""));
+      String kinds = SinkAttribute.MANAGED_KINDS.parse(given.getOrDefault("allow", ""));
+      // An edge of an earlier version would reject the kinds that it does not know.
+      return kinds.equals(SinkAttribute.MANAGED_KINDS.parse("all")) ? "all" : kinds;
     } catch (IllegalArgumentException e) {
       throw invalid(e.getMessage().replace(SinkAttribute.MANAGED_KINDS.key(), "allow"));
     }

@@ -30,7 +30,7 @@ class SettingParserTest {
   private static List<ParsedSetting> parse(String attribute, String value) throws StatusException {
     return new SettingParser(
             rules -> List.of(),
-            nodes -> Set.of(),
+            (kind, nodes) -> Set.of(),
             () -> TimePrecision.MILLISECOND,
             WallClock.SYSTEM)
         .parse(List.of(new Directive.Setting(1, "ann", attribute, value)));

@@ -22,14 +22,15 @@ public record CollectorSettings(
     boolean usesSourceTime,
     boolean correctsClock) {
 
-  public CollectorSettings withNodes(NodeSelection others) {
+  CollectorSettings withVariables(
+      NodeSelection others, VariableSetting otherSamplingMs, VariableSetting otherDeadband) {
     return new CollectorSettings(
         name,
         server,
         others,
         path,
-        samplingMs,
-        deadband,
+        otherSamplingMs,
+        otherDeadband,
         repeatMs,
         roundingMs,
         usesSourceTime,

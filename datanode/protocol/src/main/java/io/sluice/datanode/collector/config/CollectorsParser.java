@@ -1,38 +1,50 @@
 package io.sluice.datanode.collector.config;
 
 import io.sluice.common.config.SettingsException;
+import io.sluice.common.sync.ManagedKind;
 import io.sluice.datanode.ingest.SectionFile;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /** Reads opcua.conf, and the part of it that a cloud can replace. */
 public final class CollectorsParser extends SectionFile {
   private static final int COLLECTORS_MAX = 100;
+  private static final Map<String, ManagedKind> PARTS =
+      Map.of(
+          SectionBuilder.NODES,
+          ManagedKind.OPCUA_NODES,
+          SectionBuilder.SAMPLING,
+          ManagedKind.OPCUA_SAMPLING,
+          SectionBuilder.DEADBAND,
+          ManagedKind.OPCUA_SAMPLING);
 
-  private final boolean nodesOnly;
+  /** Null for the file itself. */
+  private final ManagedKind part;
+
   private final List<CollectorSettings> collectors = new ArrayList<>();
+  private final Map<String, UnaryOperator<CollectorSettings>> changes = new LinkedHashMap<>();
   private SectionBuilder section;
 
-  private CollectorsParser(boolean nodesOnly) {
+  private CollectorsParser(ManagedKind part) {
     super("collector name", "press1");
-    this.nodesOnly = nodesOnly;
+    this.part = part;
   }
 
   public static List<CollectorSettings> parse(String text) throws SettingsException {
-    var parser = new CollectorsParser(/* nodesOnly= */ false);
+    var parser = new CollectorsParser(null);
     parser.read(text);
     return List.copyOf(parser.collectors);
   }
 
-  /** Returns the patterns of a receiver's setting by the name of their collector. */
-  public static Map<String, NodeSelection> parseNodes(String text) throws SettingsException {
-    var parser = new CollectorsParser(/* nodesOnly= */ true);
+  /** Returns what a receiver's setting changes, by the name of the collector. */
+  public static Map<String, UnaryOperator<CollectorSettings>> parseChanges(
+      ManagedKind kind, String text) throws SettingsException {
+    var parser = new CollectorsParser(kind);
     parser.read(text);
-    Map<String, NodeSelection> nodes = new LinkedHashMap<>();
-    parser.collectors.forEach(one -> nodes.put(one.name(), one.nodes()));
-    return nodes;
+    return parser.changes;
   }
 
   @Override
@@ -48,21 +60,21 @@ public final class CollectorsParser extends SectionFile {
 
   @Override
   protected void set(String name, String value) {
-    if (nodesOnly && !SectionBuilder.keyOf(name).equals(SectionBuilder.NODES)) {
+    if (part != null && PARTS.get(SectionBuilder.keyOf(name)) != part) {
       throw new IllegalArgumentException(
           name
-              + ": the cloud can set only nodes. The other settings belong in the edge's opcua.conf");
+              + ": the cloud can set only nodes in opcua_nodes, and sampling and deadband in opcua_sampling. The other settings belong in the edge's opcua.conf");
     }
     section.set(name, value);
   }
 
   @Override
   protected void end() {
-    if (!nodesOnly) {
+    if (part == null) {
       section.requireComplete();
     }
     CollectorSettings added = section.build();
-    if (added.nodes().selectsNothing()) {
+    if (part != ManagedKind.OPCUA_SAMPLING && added.nodes().selectsNothing()) {
       throw new IllegalArgumentException("[" + added.name() + "] selects no nodes");
     }
     for (CollectorSettings earlier : collectors) {
@@ -75,5 +87,6 @@ public final class CollectorsParser extends SectionFile {
       }
     }
     collectors.add(added);
+    changes.put(added.name(), section::applyTo);
   }
 }

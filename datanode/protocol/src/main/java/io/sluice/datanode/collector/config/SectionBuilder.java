@@ -19,6 +19,8 @@ import java.util.regex.Pattern;
  */
 public final class SectionBuilder {
   static final String NODES = "nodes";
+  static final String SAMPLING = "sampling";
+  static final String DEADBAND = "deadband";
 
   private static final Pattern NAME = Pattern.compile("[\\w-]{1,64}");
   private static final Pattern URL =
@@ -75,11 +77,11 @@ public final class SectionBuilder {
               "it has no pattern");
           nodes.add(text);
         }
-        case "sampling" ->
+        case SAMPLING ->
             samplingMs =
                 change(
                     key, samplingMs, text, one -> durationMs(one, "10ms", "1h", "250ms, 1s or 5m"));
-        case "deadband" -> deadband = change(key, deadband, text, SectionBuilder::number);
+        case DEADBAND -> deadband = change(key, deadband, text, SectionBuilder::number);
         default -> setOnce(key, text);
       }
     } catch (IllegalArgumentException | StatusException e) {
@@ -122,8 +124,9 @@ public final class SectionBuilder {
         setting.exceptions().size() < RULES_MAX,
         "it has more than " + RULES_MAX + " lines. List several patterns in one");
     return setting.with(
-        new VariableSetting.Rule(
-            parser.applyAsDouble(Quotes.remove(parts.group(1))), selected, parts.group(2)));
+        List.of(
+            new VariableSetting.Rule(
+                parser.applyAsDouble(Quotes.remove(parts.group(1))), selected, parts.group(2))));
   }
 
   private static double number(String value) {
@@ -159,6 +162,14 @@ public final class SectionBuilder {
         roundingMs,
         usesSourceTime,
         correctsClock);
+  }
+
+  /** Returns a collector with the nodes, the sampling and the deadband that this section gives. */
+  CollectorSettings applyTo(CollectorSettings own) {
+    return own.withVariables(
+        given.contains(NODES) ? NodeSelection.parse(nodes) : own.nodes(),
+        given.contains(SAMPLING) ? samplingMs : own.samplingMs().with(samplingMs.exceptions()),
+        given.contains(DEADBAND) ? deadband : own.deadband().with(deadband.exceptions()));
   }
 
   /** The message omits the value, which may contain a password. */

@@ -19,9 +19,8 @@ public record VariableSetting(double usual, List<Rule> exceptions) {
     return exceptions.stream().mapToDouble(Rule::value).reduce(usual, Math::min);
   }
 
-  VariableSetting with(Rule added) {
-    return new VariableSetting(
-        usual, Stream.concat(exceptions.stream(), Stream.of(added)).toList());
+  VariableSetting with(List<Rule> added) {
+    return new VariableSetting(usual, Stream.concat(exceptions.stream(), added.stream()).toList());
   }
 
   /** Returns a short text that changes with the exceptions, and is empty without any. */

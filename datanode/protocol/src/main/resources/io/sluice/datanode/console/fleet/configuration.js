@@ -1,18 +1,20 @@
-/** @file Shows and changes the MQTT rules, OPC UA variables, TTLs and continuous queries of edges. */
+/** @file Shows and changes the MQTT rules, OPC UA settings, TTLs and continuous queries of edges. */
 import { may } from "../app/access.js";
 import { selectRows } from "../app/api.js";
 import { quoteText } from "../sql/quote.js";
 import { snippet } from "../sql/snippet.js";
-import { button, field, section } from "../ui/controls.js";
+import { badge, button, field, section } from "../ui/controls.js";
 import { openForm, showMessage } from "../ui/dialog.js";
 import { h } from "../ui/dom.js";
-import { errorNotice } from "../ui/states.js";
+import { errorNotice, notice } from "../ui/states.js";
 import { dryRun } from "./dry-run.js";
 import { allows, reportedBy } from "./reported.js";
 import { edgeTarget } from "./target.js";
 
 /**
  * @typedef {import("./senders.js").Sender} Sender
+ * @typedef {import("../app/api.js").Row} Row
+ * @typedef {ReturnType<typeof edgeTarget>} Target
  * @typedef {{name: string, label: string, example: string, hint: string}} Kind
  */
 
@@ -29,6 +31,12 @@ const KINDS = [
     label: "OPC UA variables",
     example: "[press1]\nnodes = Objects/Press/**",
     hint: "These patterns replace those of a collector that the edge has configured.",
+  },
+  {
+    name: "opcua_sampling",
+    label: "OPC UA sampling",
+    example: "[press1]\nsampling = 5s\ndeadband = 0.5 for Objects/Press/Pressure",
+    hint: "These values override those of a collector that the edge has configured.",
   },
   {
     name: "ttl",
@@ -52,25 +60,39 @@ export function isConfiguration(row) {
 
 const mayConfigure = () => may("CREATE_PIPE", "MAINTAIN");
 
+/** @type {Record<string, (row: Row) => HTMLElement>} */
+const STATES = {
+  CURRENT: (row) => badge("ok", `Version ${row.Version}`),
+  PENDING: (row) => badge("info", `Version ${row.StoredVersion} is pending`),
+  FAILED: (row) => badge("error", `Version ${row.StoredVersion} has failed`),
+  KEPT: (row) => badge("warn", `Keeps version ${row.Version}`),
+  UNKNOWN: () => badge("warn", "Unknown version"),
+};
+
 /**
  * @param {Sender} sender a managed edge
+ * @param {Row[]} running its rows of SHOW SENDER CONFIGURATION
  * @param {() => Promise<void>} onChanged
  */
-export function configurationCard(sender, onChanged) {
+export function configurationCard(sender, running, onChanged) {
   const reported = reportedBy(sender);
   /** @param {Kind} kind */
   const row = (kind) => {
     const allowed = allows(sender, kind.name);
-    const value = reported.get(kind.name);
+    const state = running.find(({ Attribute }) => Attribute === kind.name);
+    const value = state?.Value ?? reported.get(kind.name);
     return [
       h("span", { class: "muted" }, kind.label),
       value
-        ? h("code", {}, value)
+        ? h("pre", { class: "stored", tabindex: 0 }, value)
         : h("span", { class: "muted" }, allowed ? "Not set from here" : "Not allowed by the edge"),
       h(
         "span",
-        { "data-kind": kind.name },
-        allowed && mayConfigure() && button("Edit", () => editStored(kind, sender, onChanged)),
+        { class: "row end", "data-kind": kind.name },
+        state && STATES[state.State ?? ""]?.(state),
+        allowed &&
+          mayConfigure() &&
+          button("Edit", () => editRunning(kind, edgeTarget(sender), onChanged)),
       ),
     ];
   };
@@ -107,7 +129,7 @@ export function editButton(row, onChanged) {
     kind &&
     mayConfigure() &&
     button("Edit", () =>
-      edit(kind, edgeTarget(null, row.Senders ?? ""), row.Value ?? "", onChanged),
+      editRunning(kind, edgeTarget(null, row.Senders ?? ""), onChanged, row.Value ?? ""),
     )
   );
 }
@@ -119,7 +141,9 @@ export function editButton(row, onChanged) {
  */
 async function loadStored({ name }, edges) {
   const load = async (/** @type {string} */ scope) =>
-    (await selectRows(`SHOW SENDER SETTINGS ${scope}`)).filter((row) => row.Attribute === name);
+    (await selectRows(`SHOW SENDER SETTINGS ${scope}`)).filter(
+      (row) => row.Attribute === name && (scope !== "" || !row.EndedBy),
+    );
   const all = await load("");
   // A pattern can have a setting before any of its edges has joined.
   const own = all.findLast((row) => quoteText(row.Senders ?? "") === edges);
@@ -127,14 +151,39 @@ async function loadStored({ name }, edges) {
 }
 
 /**
+ * Returns the text that most of some edges run, if any of them has a known one.
  * @param {Kind} kind
- * @param {Sender} sender
- * @param {() => Promise<void>} onChanged
+ * @param {Target} target
  */
-async function editStored(kind, sender, onChanged) {
-  const target = edgeTarget(sender);
+async function loadRunning({ name }, target) {
+  // The result for a large fleet can exceed its limit.
+  const rows = await selectRows(`SHOW SENDER CONFIGURATION ${target.quoted()}`).catch(() => []);
+  const own = rows.filter(({ Attribute }) => Attribute === name);
+  /** @type {Map<string, number>} */
+  const counts = new Map();
+  for (const { Value } of own) {
+    if (typeof Value === "string") {
+      counts.set(Value, (counts.get(Value) ?? 0) + 1);
+    }
+  }
+  return {
+    text: [...counts].sort((a, b) => b[1] - a[1])[0]?.[0],
+    isUnknown: own.some(({ Value }) => typeof Value !== "string"),
+  };
+}
+
+/**
+ * Opens the form with the text that the edges run.
+ * @param {Kind} kind
+ * @param {Target} target
+ * @param {() => Promise<void>} onChanged
+ * @param {string} [known] the stored text, if it is loaded
+ */
+async function editRunning(kind, target, onChanged, known) {
   try {
-    edit(kind, target, (await loadStored(kind, target.quoted()))?.Value ?? "", onChanged);
+    const stored = known ?? (await loadStored(kind, target.quoted()))?.Value ?? "";
+    const { text = stored, isUnknown } = await loadRunning(kind, target);
+    edit(kind, target, { running: text, stored, isUnknown }, onChanged);
   } catch (error) {
     showMessage(kind.label, errorNotice(error));
   }
@@ -147,7 +196,12 @@ async function editStored(kind, sender, onChanged) {
 async function editLatest(kind, onChanged) {
   try {
     const stored = await loadStored(kind, "");
-    edit(kind, edgeTarget(null, stored?.Senders ?? ""), stored?.Value ?? "", onChanged);
+    await editRunning(
+      kind,
+      edgeTarget(null, stored?.Senders ?? ""),
+      onChanged,
+      stored?.Value ?? "",
+    );
   } catch (error) {
     showMessage(kind.label, errorNotice(error));
   }
@@ -155,20 +209,40 @@ async function editLatest(kind, onChanged) {
 
 /**
  * @param {Kind} kind
- * @param {ReturnType<typeof edgeTarget>} target
- * @param {string} value
+ * @param {Target} target
+ * @param {{running: string, stored: string, isUnknown: boolean}} values
  * @param {() => Promise<void>} onChanged
  */
-function edit(kind, target, value, onChanged) {
+function edit(kind, target, { running, stored: storedAtFirst, isUnknown }, onChanged) {
   const { name, label, example, hint } = kind;
   /** The stored texts that the user has seen. */
-  const seen = new Set([value, ""]);
-  const text = h("textarea", { name, rows: 10, placeholder: example, spellcheck: "false" }, value);
+  const seen = new Set([running, storedAtFirst, ""]);
+  const text = h(
+    "textarea",
+    { name, rows: 10, placeholder: example, spellcheck: "false" },
+    running,
+  );
   const statement = () => `ALTER SENDERS ${target.quoted()} SET ${name}=${quoteText(text.value)}`;
   openForm({
     title: `${label} of ${target.name}`,
     content: [
       target.element,
+      isUnknown &&
+        notice(
+          "warn",
+          "An edge runs a text that this cluster no longer has. To read it, inspect the edge's settings first.",
+        ),
+      storedAtFirst !== "" &&
+        storedAtFirst !== running &&
+        notice(
+          "info",
+          h(
+            "p",
+            {},
+            "This is the text that runs now. The stored text differs, because it is pending, has failed or is older.",
+          ),
+          button("Show the stored text", () => (text.value = storedAtFirst)),
+        ),
       field(
         label,
         text,

@@ -1,5 +1,5 @@
 /** @file Shows which edges a change would reach. */
-import { selectRows } from "../app/api.js";
+import { execute, namedRows } from "../app/api.js";
 import { badge, button } from "../ui/controls.js";
 import { h, render } from "../ui/dom.js";
 import { errorNotice, notice } from "../ui/states.js";
@@ -29,7 +29,7 @@ const COLUMNS = [
  * @param {() => string} statement returns the form's ALTER SENDERS
  */
 export function dryRun(statement) {
-  const result = h("div", { class: "optional" });
+  const result = h("div", { class: "stack optional" });
 
   async function run() {
     const form = result.closest("form");
@@ -38,8 +38,10 @@ export function dryRun(statement) {
     }
     form.addEventListener("input", () => render(result), { once: true });
     try {
-      const rows = await selectRows(`EXPLAIN ${statement()}`);
+      const answer = await execute(`EXPLAIN ${statement()}`);
+      const rows = namedRows(answer);
       result.replaceChildren(
+        ...(answer.note ? [notice("warn", answer.note)] : []),
         rows.length > 0 ? fixedTable("Dry run", COLUMNS, rows) : notice("warn", "No edge matches."),
       );
     } catch (error) {

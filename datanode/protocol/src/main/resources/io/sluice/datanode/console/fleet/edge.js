@@ -20,6 +20,7 @@ import { emptyState, notice } from "../ui/states.js";
 import { Table } from "../ui/table.js";
 import { configurationCard } from "./configuration.js";
 import { deviceTable } from "./devices.js";
+import { recomputeButton, remedyButton } from "./operations.js";
 import { requestButtons, requestTable } from "./requests.js";
 import { loadFleet, stateBadge } from "./senders.js";
 import { changeSettings, settingsList } from "./settings.js";
@@ -55,7 +56,7 @@ export function edgePage(parameters, signal) {
   const requestsTable = requestTable(false, view);
 
   /** @param {Awaited<ReturnType<typeof loadEdge>>} edge */
-  function content({ sender, devices, requests, outages }) {
+  function content({ sender, devices, running, requests, outages }) {
     if (!sender) {
       const back = h("a", { class: "button", href: href("fleet") }, "Go to Fleet");
       return emptyState(
@@ -68,7 +69,7 @@ export function edgePage(parameters, signal) {
     const mayAsk = isManaged(sender) && may("MAINTAIN");
     return [
       header(sender, view.refresh),
-      h("div", { class: "stack optional" }, notices(sender)),
+      h("div", { class: "stack optional" }, notices(sender, view.refresh)),
       h("section", { class: "card padded" }, figures(sender)),
       h(
         "div",
@@ -77,7 +78,7 @@ export function edgePage(parameters, signal) {
         section("Details", details(sender)),
       ),
       devices.length > 0 && section("Devices", devicesTable.view(devices)),
-      isManaged(sender) && configurationCard(sender, view.refresh),
+      isManaged(sender) && configurationCard(sender, running, view.refresh),
       h(
         "section",
         { class: "card" },
@@ -85,7 +86,13 @@ export function edgePage(parameters, signal) {
           "header",
           {},
           h("h2", {}, "Requests"),
-          mayAsk && h("div", { class: "row end" }, requestButtons(sender, view.refresh)),
+          mayAsk &&
+            h(
+              "div",
+              { class: "row end" },
+              requestButtons(sender, view.refresh),
+              recomputeButton(sender, view.refresh),
+            ),
         ),
         requests.length > 0 ? requestsTable.view(requests) : note("No request is stored."),
       ),
@@ -117,14 +124,19 @@ async function loadEdge(parameters, signal) {
       : [];
     return rows.filter((row) => row.ClusterId === clusterId && row.Pipe === sender?.row.Pipe);
   };
-  const [devices, requests, outages] = await Promise.all([
+  /** @param {string} what */
+  const ifSupported = (what) =>
     sender?.row.Status
-      ? showIfSupported(`SHOW SENDER DEVICES ${quoteText(clusterId ?? "")}`, signal)
-      : [],
+      ? showIfSupported(`SHOW SENDER ${what} ${quoteText(clusterId ?? "")}`, signal)
+      : [];
+  const [devices, settings, requests, outages] = await Promise.all([
+    ifSupported("DEVICES"),
+    ifSupported("CONFIGURATION"),
     history("REQUESTS"),
     history("OUTAGES"),
   ]);
-  return { sender, devices, requests, outages };
+  const running = settings.filter((row) => row.Pipe === sender?.row.Pipe);
+  return { sender, devices, running, requests, outages };
 }
 
 /** @param {Sender} sender */
@@ -168,14 +180,19 @@ function header(sender, onChanged) {
   );
 }
 
-/** @param {Sender} sender */
-function notices({ state, tone, row, problems }) {
+/**
+ * @param {Sender} sender
+ * @param {() => Promise<void>} onSent
+ */
+function notices(sender, onSent) {
+  const { state, tone, row, problems } = sender;
   return [
     ...problems.map((problem) =>
       notice(
         toneOf(problem),
         h("strong", {}, (problem.Code === "CHANGE_FAILED" && row.Failures) || problem.Text),
         h("p", {}, problem.Remedy),
+        isManaged(sender) && remedyButton(problem, sender, onSent),
       ),
     ),
     problems.length === 0 &&

@@ -4,7 +4,7 @@ import { quotePattern, quoteText } from "../sql/quote.js";
 import { button, field } from "../ui/controls.js";
 import { openForm, showMessage } from "../ui/dialog.js";
 import { h } from "../ui/dom.js";
-import { errorNotice, notice } from "../ui/states.js";
+import { errorNotice } from "../ui/states.js";
 import { allows } from "./reported.js";
 import { fixedTable } from "./view.js";
 
@@ -17,8 +17,11 @@ const SUBJECTS = [
     label: "Continuous queries from this cluster",
   },
   { value: "COLLECTORS", kind: "opcua_nodes", label: "OPC UA collectors" },
+  { value: "QUARANTINE", kind: "quarantine", label: "Quarantined series" },
+  { value: "USAGE", kind: "usage", label: "Flash and link usage" },
   { value: "NODE_LOG", kind: "log", label: "End of node.log" },
   { value: "SYNC_LOG", kind: "log", label: "End of sync.log" },
+  { value: "SETTINGS", kind: "", label: "Settings from this cluster" },
 ];
 
 /**
@@ -27,17 +30,7 @@ const SUBJECTS = [
  */
 export function inspect(sender, onSent) {
   const title = `Inspect ${sender.name}`;
-  const allowed = SUBJECTS.filter(({ kind }) => allows(sender, kind));
-  if (allowed.length === 0) {
-    showMessage(
-      title,
-      notice(
-        "info",
-        "The edge allows no inspection. Add series, pipe_details or log to the attribute managed_kinds of its sink.",
-      ),
-    );
-    return;
-  }
+  const allowed = SUBJECTS.filter(({ kind }) => kind === "" || allows(sender, kind));
   const subject = h(
     "select",
     { name: "subject" },
@@ -52,7 +45,11 @@ export function inspect(sender, onSent) {
   openForm({
     title,
     content: [
-      field("Subject", subject, "The answer appears under Requests within two heartbeats."),
+      field(
+        "Subject",
+        subject,
+        "The answer appears under Requests within two heartbeats. The attribute managed_kinds of the edge's sink decides which subjects are offered.",
+      ),
       field("Series", pattern, "In the edge's own paths. An empty field means all managed series."),
     ],
     action: "Ask",

@@ -8,6 +8,7 @@ import { edgeList } from "./list.js";
 import { requestsView } from "./requests.js";
 import { changeSettings, settingsView } from "./settings.js";
 import { addEdge, tokensView } from "./tokens.js";
+import { versionsView } from "./versions.js";
 
 const EDGES = "Edges";
 
@@ -19,6 +20,7 @@ export function fleetPage(parameters, signal) {
   const views = new Map([
     [EDGES, edgeList],
     ["Settings", settingsView],
+    ["Versions", versionsView],
     ["Requests", requestsView],
   ]);
   if (may("LIST_USER")) {

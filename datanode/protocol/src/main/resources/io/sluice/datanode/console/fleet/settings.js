@@ -2,7 +2,7 @@
 import { may } from "../app/access.js";
 import { execute } from "../app/api.js";
 import { quoteName, quoteText } from "../sql/quote.js";
-import { button, definitions } from "../ui/controls.js";
+import { badge, button, definitions } from "../ui/controls.js";
 import { confirmAction, openForm } from "../ui/dialog.js";
 import { h } from "../ui/dom.js";
 import { emptyState } from "../ui/states.js";
@@ -12,6 +12,7 @@ import { dryRun } from "./dry-run.js";
 import { reportedBy } from "./reported.js";
 import { loadFleet } from "./senders.js";
 import { edgeTarget } from "./target.js";
+import { revert } from "./versions.js";
 import { liveView, showRows, timeColumn } from "./view.js";
 
 /**
@@ -144,7 +145,11 @@ async function loadStored(signal) {
   const names = new Map(senders.map(({ name, row }) => [row.ClusterId, name]));
   /** @param {Row} row */
   const together = (row) =>
-    isConfiguration(row) ? settings.filter(({ Time }) => Time === row.Time) : [row];
+    isConfiguration(row)
+      ? settings.filter(
+          ({ Time, Senders, EndedBy }) => Time === row.Time && Senders === row.Senders && !EndedBy,
+        )
+      : [row];
   return settings.map((row) => ({
     ...row,
     Name: names.get(row.Senders),
@@ -167,11 +172,23 @@ export function settingsView(_parameters, signal) {
       { title: "Value", style: "wrap", cell: (row) => h("pre", { class: "stored" }, row.Value) },
       { title: "User", cell: (row) => row.User },
       timeColumn("Time", "Time"),
-      { title: "", style: "action", cell: (row) => editButton(row, view.refresh) },
+      { title: "Version", style: "number", cell: (row) => row.Version },
       {
         title: "",
         style: "action",
-        cell: (row) => may("CREATE_PIPE") && button("Withdraw", () => withdraw(row, view.refresh)),
+        cell: (row) =>
+          row.EndedBy ? badge("warn", `Replaced by ${row.EndedBy}`) : editButton(row, view.refresh),
+      },
+      {
+        title: "",
+        style: "action",
+        cell: (row) =>
+          row.EndedBy
+            ? may("CREATE_PIPE", "MAINTAIN") &&
+              button("Bring back", () =>
+                revert(Number(row.EndedBy) - 1, row.Senders ?? "", view.refresh),
+              )
+            : may("CREATE_PIPE") && button("Withdraw", () => withdraw(row, view.refresh)),
       },
     ],
     redraw: view.draw,
@@ -198,7 +215,7 @@ export function settingsView(_parameters, signal) {
 function withdraw(row, onWithdrawn) {
   confirmAction(
     `Withdraw ${row.Withdrawn} for ${row.Name ?? row.Senders}?`,
-    "This also withdraws it for names that the pattern matches. Edges that have applied the setting keep its value.",
+    "This also withdraws it for names that the pattern matches. Edges that have applied the setting keep its value. To undo the change there, use Versions.",
     "Withdraw",
     () =>
       execute(

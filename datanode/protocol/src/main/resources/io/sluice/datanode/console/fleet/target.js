@@ -43,6 +43,8 @@ export function edgeTarget(sender, value) {
 /** @param {import("../app/api.js").Row} counts */
 function showCounts({ Senders, Unreachable, NotManaged, Note }) {
   const [all, unreachable, notManaged] = [Number(Senders), Number(Unreachable), Number(NotManaged)];
+  // The last sentence says where SQL shows the progress.
+  const remarks = Note?.replace(/\s*SHOW SENDERS? [^.]*\.$/, "");
   showMessage(
     `Accepted for ${plural(all, "edge")}`,
     all === 0
@@ -51,6 +53,7 @@ function showCounts({ Senders, Unreachable, NotManaged, Note }) {
           "ok",
           "Each edge that is online gets this within two heartbeats. The list of edges shows what is pending or has failed.",
         ),
+    all > 0 && remarks && notice("warn", remarks),
     unreachable > 0 &&
       notice(
         "info",

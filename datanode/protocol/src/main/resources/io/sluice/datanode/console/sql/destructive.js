@@ -3,7 +3,7 @@ import { tokenize } from "./script.js";
 
 /** Matches the words of a statement that deletes or overwrites something, now or through a TTL. */
 const DESTRUCTIVE =
-  /^(?:DELETE|DROP|DEACTIVATE|REMOVE|REPAIR|REVOKE SENDER|SET TTL|ALTER SENDERS .*\bTTL(?= ?=)|ALTER (?:DATABASE|STORAGE) .*\bTTL|ALTER TIMESERIES .*\bDROP)\b/i;
+  /^(?:DELETE|DROP|DEACTIVATE|REMOVE|REPAIR|REVOKE SENDER|SET TTL|ALTER SENDERS .*\b(?:TTL(?= ?=)|REVERT)|RECOMPUTE .*\bFORCE|ALTER (?:DATABASE|STORAGE) .*\bTTL|ALTER TIMESERIES .*\bDROP)\b/i;
 
 /** @param {string} statement */
 export function isDestructive(statement) {

@@ -3,6 +3,8 @@ package io.sluice.datanode.collector.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.common.config.SettingsException;
+import io.sluice.common.sync.ManagedKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,7 +117,40 @@ class CollectorsParserTest {
     assertThat(settings.nodes().roots())
         .containsExactly(
             new NodeSelection.Root("ns=3;s=\"DB1\".\"x\"", List.of("Press", "x"), true));
-    assertThat(CollectorsParser.parseNodes("[a]\nNodes = \"i=85\"")).containsOnlyKeys("a");
+    assertThat(CollectorsParser.parseChanges(ManagedKind.OPCUA_NODES, "[a]\nNodes = \"i=85\""))
+        .containsOnlyKeys("a");
+  }
+
+  @Test
+  void aReceiversSamplingOverridesOnlyWhatItNames() throws Exception {
+    CollectorSettings own =
+        CollectorsParser.parse(
+                "[a]\nurl = opc.tcp://h\nsecurity = none\npath = root.a\nnodes = Objects/**\nsampling = 2s\nsampling = 5s for Objects/a\ndeadband = 1")
+            .get(0);
+    CollectorSettings partly = withSampling(own, "sampling = 250ms for Objects/b");
+    assertThat(partly.samplingMs().usual()).isEqualTo(2_000);
+    assertThat(partly.samplingMs().exceptions())
+        .map(VariableSetting.Rule::value)
+        .containsExactly(5_000.0, 250.0);
+
+    CollectorSettings wholly = withSampling(own, "sampling = 10s");
+    assertThat(wholly.samplingMs()).isEqualTo(new VariableSetting(10_000, List.of()));
+    assertThat(wholly).usingRecursiveComparison().ignoringFields("samplingMs").isEqualTo(own);
+
+    assertThatThrownBy(() -> withSampling(own, "nodes = Objects/b"))
+        .hasMessageContaining("only nodes in opcua_nodes");
+    assertThatThrownBy(
+            () ->
+                CollectorsParser.parseChanges(
+                    ManagedKind.OPCUA_NODES, "[a]\nnodes = Objects/b\nsampling = 1s"))
+        .hasMessageContaining("in opcua_sampling");
+  }
+
+  private static CollectorSettings withSampling(CollectorSettings own, String line)
+      throws SettingsException {
+    return CollectorsParser.parseChanges(ManagedKind.OPCUA_SAMPLING, "[a]\n" + line)
+        .get("a")
+        .apply(own);
   }
 
   @Test

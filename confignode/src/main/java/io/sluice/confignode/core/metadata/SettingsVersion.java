@@ -1,0 +1,45 @@
+package io.sluice.confignode.core.metadata;
+
+import java.util.List;
+
+/**
+ * A statement that has changed the stored settings of senders (ADR 112).
+ *
+ * @param number counts from 1
+ * @param id the ID of the settings that it has stored
+ * @param attributes those that the statement names
+ * @param target the version to which REVERT returns; otherwise 0
+ */
+public record SettingsVersion(
+    long number,
+    long id,
+    String user,
+    Action action,
+    SenderScope scope,
+    List<String> attributes,
+    long target) {
+  /** The codes are stored. */
+  public enum Action {
+    SET(1),
+    RESET(2),
+    REVERT(3);
+
+    private final int code;
+
+    Action(int code) {
+      this.code = code;
+    }
+
+    public int code() {
+      return code;
+    }
+  }
+
+  public SettingsVersion {
+    attributes = List.copyOf(attributes);
+  }
+
+  public SettingsVersion numbered(long newNumber, long newId) {
+    return new SettingsVersion(newNumber, newId, user, action, scope, attributes, target);
+  }
+}

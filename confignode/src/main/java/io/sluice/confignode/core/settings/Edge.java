@@ -1,0 +1,28 @@
+package io.sluice.confignode.core.settings;
+
+import io.sluice.common.sync.manage.Directive;
+import io.sluice.common.sync.manage.Outcomes;
+import io.sluice.common.sync.manage.SenderStatus;
+import io.sluice.confignode.core.metadata.Sender;
+import java.util.Optional;
+
+/** One pipe of a sender with its latest status, if it has reported one. */
+public record Edge(Sender.Profile profile, Optional<SenderStatus> status) {
+  Outcomes outcomes() {
+    return status.map(SenderStatus::outcomes).orElse(Outcomes.NONE);
+  }
+
+  /** Returns the reported value of an attribute, if it is known. */
+  public Optional<String> valueOf(String attribute) {
+    return status.flatMap(reported -> reported.valueOf(attribute));
+  }
+
+  boolean has(Directive.Setting setting) {
+    return status.filter(reported -> reported.has(setting)).isPresent();
+  }
+
+  /** Returns the name for a message. */
+  String name() {
+    return profile.clusterName().isEmpty() ? profile.clusterId().toString() : profile.clusterName();
+  }
+}

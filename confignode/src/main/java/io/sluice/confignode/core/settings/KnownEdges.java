@@ -1,0 +1,70 @@
+package io.sluice.confignode.core.settings;
+
+import io.sluice.confignode.core.metadata.SenderScope;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The senders that a statement concerns, by which it can compare scopes. Not thread-safe. */
+public final class KnownEdges {
+  private final List<Edge> all;
+  private final Map<String, List<Edge>> byNameOrId = new HashMap<>();
+  private final Map<SenderScope, List<Edge>> members = new HashMap<>();
+
+  public KnownEdges(List<Edge> all) {
+    this.all = all;
+    for (Edge edge : all) {
+      Stream.of(edge.profile().clusterName(), edge.profile().clusterId().toString())
+          .distinct()
+          .forEach(key -> byNameOrId.computeIfAbsent(key, absent -> new ArrayList<>()).add(edge));
+    }
+  }
+
+  List<Edge> in(SenderScope scope) {
+    return members.computeIfAbsent(
+        scope,
+        absent ->
+            (scope.isPattern() ? all : byNameOrId.getOrDefault(scope.senders(), List.of()))
+                .stream().filter(edge -> scope.includes(edge.profile())).toList());
+  }
+
+  /**
+   * Returns scopes for what two scopes have in common. Unless one includes the other, these name
+   * known senders.
+   */
+  public List<SenderScope> common(SenderScope first, SenderScope second) {
+    String pipe = first.pipe().isEmpty() ? second.pipe() : first.pipe();
+    if (!second.pipe().isEmpty() && !second.pipe().equals(pipe)) {
+      return List.of();
+    }
+    var one = new SenderScope(first.senders(), pipe);
+    var other = new SenderScope(second.senders(), pipe);
+    if (one.includes(other)) {
+      return List.of(other);
+    } else if (other.includes(one)) {
+      return List.of(one);
+    }
+
+    boolean byId = one.isClusterId() || other.isClusterId();
+    boolean oneIsSmaller = in(one).size() < in(other).size();
+    return in(oneIsSmaller ? one : other).stream()
+        .map(Edge::profile)
+        .filter((oneIsSmaller ? other : one)::includes)
+        .map(
+            sender ->
+                new SenderScope(
+                    byId || sender.clusterName().isEmpty() || sender.clusterName().contains("*")
+                        ? sender.clusterId().toString()
+                        : sender.clusterName(),
+                    pipe))
+        .distinct()
+        .toList();
+  }
+
+  /** Returns a scope for a message, with the name of a known sender in place of its cluster ID. */
+  String nameOf(SenderScope scope) {
+    return scope.isClusterId() && !in(scope).isEmpty() ? in(scope).get(0).name() : scope.senders();
+  }
+}

@@ -1,0 +1,188 @@
+package io.sluice.confignode.core.settings;
+
+import io.sluice.common.feature.Feature;
+import io.sluice.common.status.StatusCode;
+import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.manage.Directive;
+import io.sluice.confignode.core.metadata.ClusterImage;
+import io.sluice.confignode.core.metadata.ManagementImage;
+import io.sluice.confignode.core.metadata.MetadataRecord;
+import io.sluice.confignode.core.metadata.SenderScope;
+import io.sluice.confignode.core.metadata.SettingsHistory;
+import io.sluice.confignode.core.metadata.SettingsVersion;
+import io.sluice.confignode.core.metadata.StoredDirective;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Turns one ALTER SENDERS into records. Below the feature level of versions, it keeps no history.
+ */
+public final class SettingsPlan {
+  private final ClusterImage image;
+  private final SettingsVersion version;
+  private final boolean versioned;
+  private final List<StoredDirective> stored;
+  private final DirectiveIndex index;
+  private final KnownEdges edges;
+  private final List<MetadataRecord> records = new ArrayList<>();
+
+  /** Prepares the records of {@code version}; {@code edges} are the senders in its scope. */
+  public SettingsPlan(ClusterImage image, SettingsVersion version, List<Edge> edges) {
+    this.image = image;
+    this.version = version;
+    this.versioned = image.featureLevel() >= Feature.SETTING_VERSIONS.level();
+    this.stored = image.management().settings();
+    this.index = new DirectiveIndex(image.management());
+    this.edges = new KnownEdges(edges);
+  }
+
+  /** Stores values, which are given in the order of the version's attributes. */
+  public List<MetadataRecord> set(List<String> values) throws StatusException {
+    for (int i = 0; i < values.size(); i++) {
+      add(new Assignment(version.scope(), version.attributes().get(i), values.get(i)), 0);
+    }
+    replace(
+        version.attributes().stream()
+            .collect(
+                Collectors.toMap(
+                    name -> name, name -> List.of(version.scope()), (a, b) -> a, TreeMap::new)));
+    return finish();
+  }
+
+  /** Stores the values of the version's target again. */
+  public List<MetadataRecord> revert() throws StatusException {
+    var reversion = new Reversion(image.management(), version, edges);
+    Map<String, List<SenderScope>> changed = reversion.changedScopes();
+    // The ranks of the ID are free, because no value can deviate from a setting before it is
+    // stored.
+    long rank = 0;
+    for (Assignment value : reversion.values(changed)) {
+      add(value, rank++);
+    }
+    replace(changed);
+    return finish();
+  }
+
+  private void add(Assignment value, long rank) {
+    records.add(new MetadataRecord.DirectiveSet(value.stored(version.id(), version.user(), rank)));
+  }
+
+  /**
+   * Ends the settings of some attributes within some scopes, and records what the senders there
+   * have instead.
+   */
+  private void replace(Map<String, List<SenderScope>> scopes) {
+    stored.stream()
+        .filter(
+            one ->
+                scopes.getOrDefault(one.attribute(), List.of()).stream()
+                    .anyMatch(scope -> scope.includes(one.scope())))
+        .forEach(this::end);
+    if (versioned) {
+      var found = new FoundValues(image.management(), index, edges);
+      scopes.forEach((attribute, parts) -> parts.forEach(scope -> found.add(scope, attribute)));
+      for (StoredDirective value : found.all()) {
+        records.add(new MetadataRecord.DirectiveSet(value));
+        end(value);
+      }
+    }
+  }
+
+  private void end(StoredDirective setting) {
+    records.add(
+        versioned
+            ? new MetadataRecord.SettingEnded(setting.key(), version.number())
+            : new MetadataRecord.DirectiveGone(setting.key()));
+  }
+
+  /**
+   * Withdraws the settings of the version's attributes. What they have replaced returns if a sender
+   * still runs it.
+   */
+  public List<MetadataRecord> reset() throws StatusException {
+    Map<Boolean, List<StoredDirective>> named =
+        stored.stream()
+            .filter(one -> version.scope().includes(one.scope()))
+            .collect(
+                Collectors.partitioningBy(one -> version.attributes().contains(one.attribute())));
+    List<StoredDirective> withdrawn = named.get(true);
+    if (withdrawn.isEmpty()) {
+      throw new StatusException(
+          StatusCode.PIPE_ERROR,
+          "No such setting is stored for %s. Use a pattern that SHOW SENDER SETTINGS lists."
+              .formatted(version.scope()));
+    }
+    requireWholeStatements(withdrawn, named.get(false));
+
+    withdrawn.forEach(this::end);
+    stillRunning(Set.copyOf(withdrawn))
+        .forEach(key -> records.add(new MetadataRecord.SettingResumed(key)));
+    return finish();
+  }
+
+  /** Without its invalid part, the rest of a rejected statement would take effect. */
+  private static void requireWholeStatements(
+      List<StoredDirective> withdrawn, List<StoredDirective> others) throws StatusException {
+    Set<Long> statements =
+        withdrawn.stream()
+            .map(StoredDirective::directive)
+            .filter(Directive::isDocument)
+            .map(Directive::id)
+            .collect(Collectors.toSet());
+    List<String> rest =
+        others.stream()
+            .filter(one -> statements.contains(one.directive().id()))
+            .map(StoredDirective::attribute)
+            .distinct()
+            .toList();
+    if (!rest.isEmpty()) {
+      throw new StatusException(
+          StatusCode.PIPE_ERROR,
+          "The same statement has also set %s. Reset that too, or first set it again in a statement of its own."
+              .formatted(String.join(", ", rest)));
+    }
+  }
+
+  /**
+   * Returns the keys of the replaced settings that senders run because they have not applied a
+   * withdrawn one.
+   */
+  private Set<String> stillRunning(Set<StoredDirective> withdrawn) {
+    SettingsHistory past = index.past();
+    Set<Long> resets =
+        past.versions().values().stream()
+            .filter(one -> one.action() == SettingsVersion.Action.RESET)
+            .map(SettingsVersion::number)
+            .collect(Collectors.toSet());
+    Set<String> keys = new TreeSet<>();
+    for (Edge edge : edges.in(version.scope())) {
+      var settings = new EdgeSettings(index, edge);
+      settings.wanted().stream()
+          .filter(one -> withdrawn.contains(one) && edge.outcomes().isOpen(one.directive()))
+          .flatMap(one -> settings.running(one.attribute()).stream())
+          .filter(running -> version.scope().includes(running.scope()))
+          .map(running -> past.former().get(running.key()))
+          .filter(former -> former != null && !resets.contains(former.endedBy()))
+          .forEach(former -> keys.add(former.stored().key()));
+    }
+    return keys;
+  }
+
+  private List<MetadataRecord> finish() throws StatusException {
+    if (versioned) {
+      records.add(new MetadataRecord.VersionAdded(version));
+    }
+    ManagementImage changed = image.replay(records).management();
+    if (version.action() != SettingsVersion.Action.RESET) {
+      SettingLimits.require(changed.settings());
+    }
+    SettingLimits.excess(changed.past())
+        .ifPresent(last -> records.add(new MetadataRecord.VersionsGone(last)));
+    return records;
+  }
+}
