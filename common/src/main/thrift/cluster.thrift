@@ -624,6 +624,8 @@ struct DirectivesInfo {
   /** Of a stored setting, and the version that has ended it. Since 0.6.0. */
   4: optional i64 version
   5: optional i64 endedBy
+  /** Excludes the senders whose first contact is later. */
+  6: optional i64 knownAtMs
 }
 
 /** ALTER SENDERS. */

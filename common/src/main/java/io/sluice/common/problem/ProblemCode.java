@@ -31,7 +31,7 @@ public enum ProblemCode {
       Severity.CRITICAL,
       InCause.NONE,
       20,
-      "Run START SENDERS name at the cloud, or START PIPE at the sender. If the pipe was dropped, create it again, or run DROP SENDER at the receiver."),
+      "Run START PIPE at the sender, or START SENDERS name at the cloud if the edge allows start_pipe. If the pipe was dropped, create it again, or run DROP SENDER at the receiver."),
   DATA_STOPPED(
       Origin.OBSERVER,
       Severity.CRITICAL,
@@ -73,7 +73,7 @@ public enum ProblemCode {
       Severity.WARNING,
       InCause.NONE,
       30,
-      "Correct and repeat the statement, or return to a version of SHOW SENDER VERSIONS with ALTER SENDERS ... REVERT TO VERSION. To withdraw a request, run STOP SENDER REQUEST."),
+      "Correct and repeat the statement, or return to a version of SHOW SENDER VERSIONS with ALTER SENDERS ... REVERT TO VERSION. To only withdraw it, use ALTER SENDERS ... RESET or STOP SENDER REQUEST."),
   SETTINGS_MISSING(
       Origin.OBSERVER,
       Severity.WARNING,

@@ -1,5 +1,6 @@
 package io.sluice.confignode.format;
 
+import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.ManagementBytes;
 import io.sluice.common.sync.manage.ReceivedSetting;
 import io.sluice.common.sync.manage.SenderStatus;
@@ -32,7 +33,9 @@ final class ManagementPayload {
 
   static int type(MetadataRecord.OfManagement record) {
     if (record instanceof MetadataRecord.DirectiveSet set) {
-      return set.stored().rank() == 0 ? DIRECTIVE_SET : RANKED_DIRECTIVE_SET;
+      return set.stored().rank() == 0 && !set.stored().scope().excludesLaterSenders()
+          ? DIRECTIVE_SET
+          : RANKED_DIRECTIVE_SET;
     } else if (record instanceof MetadataRecord.SettingReceived) {
       return SETTING_RECEIVED;
     } else if (record instanceof MetadataRecord.VersionAdded) {
@@ -51,8 +54,9 @@ final class ManagementPayload {
     if (record instanceof MetadataRecord.DirectiveSet set) {
       write(out, set.stored().scope());
       ManagementBytes.write(out, set.stored().directive());
-      if (set.stored().rank() != 0) {
+      if (type(set) == RANKED_DIRECTIVE_SET) {
         out.writeLong(set.stored().rank());
+        out.writeLong(set.stored().scope().knownAtMs());
       }
     } else if (record instanceof MetadataRecord.VersionAdded added) {
       write(out, added.version());
@@ -106,11 +110,7 @@ final class ManagementPayload {
   static MetadataRecord readOrNull(DataInput in, int type) throws IOException {
     return switch (type) {
       case DIRECTIVE_SET, RANKED_DIRECTIVE_SET ->
-          new MetadataRecord.DirectiveSet(
-              new StoredDirective(
-                  readScope(in),
-                  ManagementBytes.readDirective(in),
-                  type == DIRECTIVE_SET ? 0 : in.readLong()));
+          new MetadataRecord.DirectiveSet(readDirective(in, type));
       case VERSION_ADDED -> new MetadataRecord.VersionAdded(readVersion(in));
       case VERSIONS_GONE -> new MetadataRecord.VersionsGone(in.readLong());
       case SETTING_ENDED -> new MetadataRecord.SettingEnded(FieldBytes.readText(in), in.readLong());
@@ -121,6 +121,16 @@ final class ManagementPayload {
       case SETTING_RECEIVED -> new MetadataRecord.SettingReceived(ReceivedSetting.read(in));
       default -> null;
     };
+  }
+
+  private static StoredDirective readDirective(DataInput in, int type) throws IOException {
+    SenderScope scope = readScope(in);
+    Directive directive = ManagementBytes.readDirective(in);
+    if (type == DIRECTIVE_SET) {
+      return new StoredDirective(scope, directive);
+    }
+    long rank = in.readLong();
+    return new StoredDirective(scope.knownAt(in.readLong()), directive, rank);
   }
 
   private static SenderScope readScope(DataInput in) throws IOException {

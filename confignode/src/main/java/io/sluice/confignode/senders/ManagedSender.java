@@ -55,23 +55,7 @@ record ManagedSender(
 
   private Stream<Directive> open() {
     return directives.stream()
-        .filter(directive -> history.outcomes().isOpen(directive) && !isExpired(directive))
-        .filter(directive -> !isMoot(directive));
-  }
-
-  /**
-   * A sender that does not allow a kind has no value of it that could be removed, and may have
-   * chosen the same value itself.
-   */
-  private boolean isMoot(Directive directive) {
-    return directive instanceof Directive.Setting setting
-        && (setting.value().isEmpty()
-            || history
-                .status()
-                .map(status -> status.settings().get(setting.attribute()))
-                .filter(setting.value()::equalsIgnoreCase)
-                .isPresent())
-        && history.lacks(directive).isPresent();
+        .filter(directive -> history.outcomes().isOpen(directive) && !isExpired(directive));
   }
 
   /** Returns what keeps the sender from carrying out the statement of an open directive. */
@@ -84,7 +68,7 @@ record ManagedSender(
               : "The sender is older than Sluice 0.6.0. Upgrade it, or withdraw the statement.");
     }
     return directives.stream()
-        .filter(other -> other.id() == directive.id() && !isMoot(other))
+        .filter(other -> other.id() == directive.id())
         .flatMap(other -> history.lacks(other).stream())
         .map(ManagedKind::notAllowed)
         .findFirst();
@@ -153,9 +137,7 @@ record ManagedSender(
     if (history.outcomes().isOpen(directive) && isExpired(directive)) {
       return Optional.of(EXPIRED);
     }
-    if (isMoot(directive)) {
-      return Optional.empty();
-    }
+
     if (history.outcomes().isOpen(directive) && obstacle(directive).isPresent()) {
       return obstacle(directive);
     }

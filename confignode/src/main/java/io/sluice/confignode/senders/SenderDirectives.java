@@ -8,6 +8,7 @@ import io.sluice.common.rpc.SenderInfo;
 import io.sluice.common.rpc.SendersReport;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.ManagedKind;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.ManagementBytes;
 import io.sluice.common.sync.manage.SenderStatus;
@@ -120,6 +121,14 @@ final class SenderDirectives {
               .formatted(scope, count.getSenders(), INSPECTED_SENDERS_MAX));
     } else if (request.needs().isPresent() && count.getNotManaged() == count.getSenders()) {
       throw new StatusException(StatusCode.PIPE_ERROR, request.needs().orElseThrow().notAllowed());
+    } else if (request.needs().orElse(null) == ManagedKind.START_PIPE
+        && count.getNotManaged() > 0) {
+      // A waiting request would start a pipe that was stopped long afterwards, as soon as its
+      // sender opts in.
+      throw new StatusException(
+          StatusCode.PIPE_ERROR,
+          "%d of the %d senders do not allow start_pipe. Name only those that do."
+              .formatted(count.getNotManaged(), count.getSenders()));
     }
     return new ManagementCommand.Ask(scope, request.withId(nextId(nowMs)));
   }
@@ -253,9 +262,8 @@ final class SenderDirectives {
         row, histories.of(row.key()), directivesOf(row), nowMs, image.get().precision());
   }
 
-  /** A request concerns only the senders that were known when it was made. */
   private List<Directive> directivesOf(Sender row) {
-    return settings(row).directives(row.activity().firstContactMs());
+    return settings(row).directives();
   }
 
   private EdgeSettings settings(Sender row) {
@@ -263,7 +271,8 @@ final class SenderDirectives {
   }
 
   private Edge edge(Sender row) {
-    return new Edge(row.profile(), histories.of(row.key()).status());
+    return new Edge(
+        row.profile(), row.activity().firstContactMs(), histories.of(row.key()).status());
   }
 
   private DirectiveIndex index() {

@@ -50,21 +50,7 @@ public final class SettingLists {
 
   /** Lists all stored settings, and the exceptions that they have replaced. */
   public List<DirectivesInfo> allStored() {
-    List<StoredDirective> stored = image.settings();
-    Set<List<?>> present = new HashSet<>();
-    for (StoredDirective one : stored) {
-      present.add(List.of(one.attribute(), one.scope()));
-      present.add(List.of(one.attribute(), past.numberOf(one.directive())));
-    }
-    Stream<StoredDirective> replaced =
-        past.former().values().stream()
-            .filter(
-                one ->
-                    !one.wasFound()
-                        && present.contains(List.of(one.stored().attribute(), one.endedBy())))
-            .map(FormerSetting::stored)
-            .filter(one -> !present.contains(List.of(one.attribute(), one.scope())));
-    return infos(Stream.concat(stored.stream(), replaced));
+    return infos(Stream.concat(image.settings().stream(), image.replacedExceptions().stream()));
   }
 
   /**
@@ -95,6 +81,9 @@ public final class SettingLists {
                 stored.scope().pipe(),
                 Fields.encode(out -> ManagementBytes.write(out, List.of(stored.directive()))))
             .setVersion(past.numberOf(stored.directive()));
+    if (stored.scope().excludesLaterSenders()) {
+      info.setKnownAtMs(stored.scope().knownAtMs());
+    }
     FormerSetting former = past.former().get(stored.key());
     return former == null ? info : info.setEndedBy(former.endedBy());
   }

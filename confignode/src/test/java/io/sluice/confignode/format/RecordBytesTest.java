@@ -432,7 +432,7 @@ class RecordBytesTest {
       List.of(
           new MetadataRecord.DirectiveSet(
               new StoredDirective(
-                  new SenderScope("a", ""), new Directive.Setting(5, "u", "port", "1"), 3)),
+                  new SenderScope("a", "", 8), new Directive.Setting(5, "u", "port", "1"), 3)),
           new MetadataRecord.SettingEnded("5/port/3", 2),
           new MetadataRecord.SettingResumed("5/port/3"),
           new MetadataRecord.SettingEnded("5/port/3", 4),

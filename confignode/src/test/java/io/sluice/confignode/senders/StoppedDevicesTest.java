@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.confignode.core.command.ProblemCommand;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -273,6 +274,17 @@ class StoppedDevicesTest {
     fleet.createHours("batch", "*", "root.*.plant.m1.**", "daily 00-24", 3_600_000);
     expect(50, "-DEVICE_STOPPED");
     expect(10, "+DEVICE_STOPPED");
+  }
+
+  @Test
+  void aDeviceThatNewWorkingHoursNoLongerExcuseHasItsOwnMessage() {
+    fleet.createHours("batch", "*", "root.plant.m2", "daily 12-13", 0);
+    plant.remove(M1);
+    plant.remove("root.plant.m2");
+    expect(10, "+DEVICE_STOPPED");
+    fleet.decide(new ProblemCommand.DropWorkingHours("batch")).join();
+    expect(2, "+DEVICE_STOPPED");
+    assertThat(fleet.lastText()).isEqualTo("no readings from root.site0.plant.m2");
   }
 
   @Test

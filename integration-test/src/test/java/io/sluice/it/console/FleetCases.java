@@ -203,7 +203,7 @@ abstract class FleetCases extends ConsoleSteps {
     browser.press("Versions");
     browser.awaitText("[aria-label=Versions] tbody tr", "site*", "other/#");
     screenshot("fleet-versions");
-    browser.press("Undo");
+    browser.click("[aria-label=Versions] tbody tr button");
     browser.press("Dry run");
     browser.awaitText("dialog", "site01", "Unchanged");
     screenshot("fleet-undo");

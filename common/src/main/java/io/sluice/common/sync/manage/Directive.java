@@ -107,7 +107,7 @@ public sealed interface Directive {
     }
 
     @Override
-    public Directive withId(long other) {
+    public Setting withId(long other) {
       return new Setting(other, user, attribute, value);
     }
 

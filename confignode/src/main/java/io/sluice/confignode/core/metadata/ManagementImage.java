@@ -4,7 +4,11 @@ import io.sluice.common.collect.PersistentMap;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.ReceivedSetting;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * The directives for senders, their histories, and the settings from receivers (ADR 80, 96).
@@ -68,6 +72,46 @@ public record ManagementImage(
         .filter(stored -> stored.directive() instanceof Directive.Setting)
         .sorted(StoredDirective.OLDEST_FIRST)
         .toList();
+  }
+
+  /**
+   * Returns the settings for a narrower scope that a stored one has replaced, unless they were
+   * withdrawn since.
+   */
+  public List<StoredDirective> replacedExceptions() {
+    Set<List<?>> present = new HashSet<>();
+    Map<List<?>, List<SenderScope>> byVersion = new HashMap<>();
+    for (StoredDirective one : settings()) {
+      present.add(List.of(one.attribute(), one.scope().withLaterSenders()));
+      byVersion
+          .computeIfAbsent(
+              List.of(one.attribute(), past.numberOf(one.directive())), absent -> new ArrayList<>())
+          .add(one.scope());
+    }
+    Map<List<?>, Long> resets = new HashMap<>();
+    for (SettingsVersion version : past.versions().values()) {
+      if (version.action() == SettingsVersion.Action.RESET) {
+        version
+            .attributes()
+            .forEach(
+                attribute -> resets.put(List.of(attribute, version.scope()), version.number()));
+      }
+    }
+
+    List<StoredDirective> replaced = new ArrayList<>();
+    for (FormerSetting one : past.former().values()) {
+      List<?> place = List.of(one.stored().attribute(), one.stored().scope().withLaterSenders());
+      if (!one.wasFound()
+          && byVersion
+              .getOrDefault(List.of(one.stored().attribute(), one.endedBy()), List.of())
+              .stream()
+              .anyMatch(wider -> wider.includes(one.stored().scope()))
+          && !present.contains(place)
+          && resets.getOrDefault(place, 0L) < one.endedBy()) {
+        replaced.add(one.stored());
+      }
+    }
+    return replaced;
   }
 
   List<MetadataRecord> asRecords() {

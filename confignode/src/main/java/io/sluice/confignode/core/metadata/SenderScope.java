@@ -2,23 +2,38 @@ package io.sluice.confignode.core.metadata;
 
 import io.sluice.common.sync.NamePattern;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /**
  * The senders that a statement names.
  *
  * @param senders a pattern for names, or a cluster ID
  * @param pipe the name of a pipe; empty for all
+ * @param knownAtMs excludes the senders whose first contact is later
  */
-public record SenderScope(String senders, String pipe) {
+public record SenderScope(String senders, String pipe, long knownAtMs) {
+  private static final long ANY_TIME = Long.MAX_VALUE;
 
   /** Puts a cluster ID into lower case. */
   public SenderScope {
     senders = isClusterId(senders) ? senders.toLowerCase(Locale.ROOT) : senders;
   }
 
-  /** Returns the scope of exactly one pipe of one cluster. */
-  public static SenderScope of(Sender.Profile sender) {
-    return new SenderScope(sender.clusterId().toString(), sender.pipe());
+  public SenderScope(String senders, String pipe) {
+    this(senders, pipe, ANY_TIME);
+  }
+
+  public boolean excludesLaterSenders() {
+    return knownAtMs != ANY_TIME;
+  }
+
+  public SenderScope withLaterSenders() {
+    return new SenderScope(senders, pipe);
+  }
+
+  /** Returns the part of this scope that is known at a time. */
+  public SenderScope knownAt(long timeMs) {
+    return new SenderScope(senders, pipe, Math.min(knownAtMs, timeMs));
   }
 
   public boolean isPattern() {
@@ -31,10 +46,15 @@ public record SenderScope(String senders, String pipe) {
 
   private static boolean isClusterId(String text) {
     return text.length() == 36
-        && text.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+        && IntStream.range(0, text.length())
+            .allMatch(
+                at ->
+                    (at == 8 || at == 13 || at == 18 || at == 23)
+                        ? text.charAt(at) == '-'
+                        : "0123456789abcdefABCDEF".indexOf(text.charAt(at)) >= 0);
   }
 
-  /** Returns whether the scope includes this pipe of a sender. */
+  /** Returns whether the scope names this pipe of a sender, whenever that has appeared. */
   public boolean includes(Sender.Profile sender) {
     return (pipe.isEmpty() || pipe.equals(sender.pipe()))
         && (new NamePattern(senders).matches(sender.clusterName())
@@ -44,7 +64,8 @@ public record SenderScope(String senders, String pipe) {
   /** Returns whether the scope includes all that another one can ever include. */
   public boolean includes(SenderScope other) {
     boolean byName = !isClusterId(other.senders) || senders.equals("*");
-    return (pipe.isEmpty() || pipe.equals(other.pipe))
+    return knownAtMs >= other.knownAtMs
+        && (pipe.isEmpty() || pipe.equals(other.pipe))
         && (senders.equals(other.senders)
             || (byName && new NamePattern(senders).matches(other.senders)));
   }

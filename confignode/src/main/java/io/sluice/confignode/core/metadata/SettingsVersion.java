@@ -1,5 +1,6 @@
 package io.sluice.confignode.core.metadata;
 
+import io.sluice.common.sync.ManagedKind;
 import java.util.List;
 
 /**
@@ -37,6 +38,16 @@ public record SettingsVersion(
 
   public SettingsVersion {
     attributes = List.copyOf(attributes);
+  }
+
+  /**
+   * Returns whether the statement can change an attribute. A document concerns the whole sender,
+   * not a pipe.
+   */
+  public boolean concerns(String attribute) {
+    return attributes.isEmpty()
+        ? scope.pipe().isEmpty() || ManagedKind.ofSetting(attribute).isEmpty()
+        : attributes.contains(attribute);
   }
 
   public SettingsVersion numbered(long newNumber, long newId) {

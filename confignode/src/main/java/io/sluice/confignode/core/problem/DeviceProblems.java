@@ -85,9 +85,10 @@ public final class DeviceProblems {
             || !sender.equals(edge)
             || roster.confirmedMs() >= nextDueMs;
     if (outdated && survey.affords(roster.size())) {
+      boolean rulesChanged = judged != null && !latest.equals(expected);
       expected = latest;
       edge = sender;
-      judge(survey.epochMs(), databaseOf);
+      judge(survey.epochMs(), rulesChanged, databaseOf);
     } else if (judged == null) {
       survey.unknown(sender, ProblemCode.Origin.OBSERVER);
     }
@@ -97,10 +98,17 @@ public final class DeviceProblems {
         (problem, pauseMs) -> survey.add(problem, new Survey.Timing(notBeforeMs, pauseMs, true)));
   }
 
-  private void judge(long nowMs, Function<String, Optional<String>> databaseOf) {
+  private void judge(
+      long nowMs, boolean rulesChanged, Function<String, Optional<String>> databaseOf) {
     NavigableMap<String, ListedDevice> all = roster.load();
     var incidents =
-        new Incidents(all, expected, roster.memo().listeningSinceMs(), roster.confirmedMs(), nowMs);
+        new Incidents(
+            all,
+            expected,
+            rulesChanged,
+            roster.memo().listeningSinceMs(),
+            roster.confirmedMs(),
+            nowMs);
     if (incidents.haveChanged()) {
       roster.store(all);
     }

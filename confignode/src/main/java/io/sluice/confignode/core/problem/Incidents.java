@@ -6,8 +6,10 @@ import io.sluice.common.device.ListedDevice;
 import io.sluice.common.time.TimeRange;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -28,11 +30,14 @@ final class Incidents {
   /**
    * Updates the incidents of the entries. Times are in epoch milliseconds.
    *
+   * @param rulesChanged whether the expectations are new. What they make overdue joins no incident
+   *     whose message lacked it.
    * @param confirmedMs the entries are known to be true up to this time
    */
   Incidents(
       NavigableMap<String, ListedDevice> all,
       Expectations expected,
+      boolean rulesChanged,
       long listeningSinceMs,
       long confirmedMs,
       long nowMs) {
@@ -62,19 +67,26 @@ final class Incidents {
         Comparator.comparingLong(
                 (Overdue one) -> Math.max(expected.limitMsMin(), one.listed.entry().limitMs()))
             .thenComparingLong(Overdue::fromMs));
-    group(overdue, /* devices= */ true);
-    group(overdue, /* devices= */ false);
+    group(overdue, /* devices= */ true, rulesChanged);
+    group(overdue, /* devices= */ false, rulesChanged);
   }
 
   private TimeRange allowance(ListedDevice one, long fromMs) {
     return expected.allowance(one.entry().path(), fromMs, one.entry().limitMs());
   }
 
-  private void group(List<Overdue> overdue, boolean devices) {
+  private void group(List<Overdue> overdue, boolean devices, boolean rulesChanged) {
     NavigableMap<Long, Integer> byBeginning = new TreeMap<>();
-    all.values().stream()
-        .filter(one -> one.isStopped() && one.entry().isDevice() == devices)
-        .forEach(one -> byBeginning.put(one.stoppedMs(), one.incident()));
+    Set<Integer> numbers = new HashSet<>(Set.of(0));
+    for (ListedDevice one : all.values()) {
+      if (one.isStopped() && one.entry().isDevice() == devices) {
+        numbers.add(one.incident());
+        byBeginning.put(one.stoppedMs(), one.incident());
+      }
+    }
+    if (rulesChanged && numbers.size() <= INCIDENTS_MAX) {
+      byBeginning.clear();
+    }
     long toleranceMs = expected.limitMsMin() / 2;
     for (Overdue one : overdue) {
       DeviceEntry entry = one.listed.entry();
@@ -85,12 +97,12 @@ final class Incidents {
       Long beganMs = byBeginning.ceilingKey(one.fromMs - toleranceMs);
       if (beganMs == null
           || beganMs > one.fromMs + entry.limitMs() / Cadence.STEADY_FACTOR + toleranceMs) {
-        beganMs = byBeginning.size() < INCIDENTS_MAX ? one.fromMs : byBeginning.lastKey();
+        beganMs = numbers.size() <= INCIDENTS_MAX ? one.fromMs : byBeginning.lastKey();
       }
       if (!byBeginning.containsKey(beganMs)) {
         // A device that keeps failing gets the same number, so that its relapses are recognized.
         int number = entry.path().hashCode();
-        while (number == 0 || byBeginning.containsValue(number)) {
+        while (!numbers.add(number)) {
           number++;
         }
         byBeginning.put(beganMs, number);

@@ -1,5 +1,6 @@
 package io.sluice.confignode.core.settings;
 
+import io.sluice.common.sync.SinkAttribute;
 import io.sluice.confignode.core.metadata.FormerSetting;
 import io.sluice.confignode.core.metadata.ManagementImage;
 import io.sluice.confignode.core.metadata.SettingsVersion;
@@ -55,7 +56,12 @@ public final class ChangeNotes {
               + " brings them back.",
           exceptions());
     }
-    if (version.action() == SettingsVersion.Action.REVERT) {
+    if (version.action() == SettingsVersion.Action.SET) {
+      describe(
+          sentences,
+          "REVERT cannot bring back the present value for %s, because it is unknown or the values are too many.",
+          notRecorded());
+    } else if (version.action() == SettingsVersion.Action.REVERT) {
       describe(
           sentences, "No earlier value is known for %s, so the present one stays.", notReverted());
     }
@@ -82,9 +88,9 @@ public final class ChangeNotes {
         .map(FormerSetting::stored)
         .filter(one -> replacementOf(one).filter(next -> isException(one, next)).isPresent())
         .forEach(lost::add);
-    for (Edge edge : edges.in(version.scope())) {
+    for (Edge edge : edges.in(version.scope()).stream().filter(Edge::isManaged).toList()) {
       List<StoredDirective> had = new ArrayList<>(new EdgeSettings(earlier, edge).wanted());
-      found.scopesOf(edge.profile()).forEach(scope -> had.addAll(found.in(scope)));
+      found.of(edge).filter(one -> !isInitial(one)).forEach(had::add);
       var now = new EdgeSettings(later, edge);
       had.stream()
           .filter(
@@ -96,7 +102,27 @@ public final class ChangeNotes {
                       .isPresent())
           .forEach(lost::add);
     }
-    return lost.stream().map(one -> new Item(edges.nameOf(one.scope()), one.attribute()));
+    return lost.stream()
+        .filter(this::isUnexpected)
+        .map(one -> new Item(edges.nameOf(one.scope()), one.attribute()));
+  }
+
+  /** Returns whether a found value is a default that no setting has ever overridden. */
+  private static boolean isInitial(StoredDirective found) {
+    return found.directive().id() == 0
+        && SinkAttribute.ofKey(found.attribute())
+            .filter(one -> one.defaultText().equals(found.setting().value()))
+            .isPresent();
+  }
+
+  /** REVERT is meant to replace what later statements have set. */
+  private boolean isUnexpected(StoredDirective lost) {
+    return version.action() == SettingsVersion.Action.SET
+        || edges.in(lost.scope()).stream()
+            .anyMatch(
+                edge ->
+                    edge.has(lost.setting())
+                        && new EdgeSettings(earlier, edge).running(lost.attribute()).isEmpty());
   }
 
   private Optional<StoredDirective> replacementOf(StoredDirective setting) {
@@ -108,7 +134,7 @@ public final class ChangeNotes {
 
   /** A setting that repeats the value of a wider one is no exception. */
   private boolean isException(StoredDirective setting, StoredDirective next) {
-    return !setting.scope().includes(next.scope())
+    return !setting.scope().withLaterSenders().includes(next.scope())
         && !hasSameValue(setting, next)
         && storedBefore
             .covering(setting.scope())
@@ -120,6 +146,28 @@ public final class ChangeNotes {
         && one.setting().value().equals(other.setting().value());
   }
 
+  private Stream<Item> notRecorded() {
+    Set<String> recorded =
+        ended()
+            .filter(FormerSetting::wasFound)
+            .map(one -> one.stored().attribute())
+            .collect(Collectors.toSet());
+    return edges.in(version.scope()).stream()
+        .filter(Edge::isManaged)
+        .flatMap(
+            edge -> {
+              var was = new EdgeSettings(earlier, edge);
+              return version.attributes().stream()
+                  .filter(
+                      attribute ->
+                          was.deviates(attribute)
+                              && (was.value(attribute).isEmpty()
+                                  || (!recorded.contains(attribute)
+                                      && edges.siblings(edge).findAny().isEmpty())))
+                  .map(attribute -> new Item(edge.name(), attribute));
+            });
+  }
+
   private Stream<Item> notReverted() {
     return edges.in(version.scope()).stream()
         .flatMap(
@@ -129,10 +177,7 @@ public final class ChangeNotes {
                   .wanted().stream()
                       .filter(one -> before.past().numberOf(one.directive()) > version.target())
                       .map(StoredDirective::attribute)
-                      .filter(
-                          attribute ->
-                              version.attributes().isEmpty()
-                                  || version.attributes().contains(attribute))
+                      .filter(version::concerns)
                       .filter(attribute -> now.wanted(attribute).filter(this::isAdded).isEmpty())
                       .map(attribute -> new Item(edge.name(), attribute));
             });
@@ -141,7 +186,7 @@ public final class ChangeNotes {
   private void describeReset(List<String> sentences) {
     describe(
         sentences,
-        "The previous value is stored again for %s, because senders still run it.",
+        "The previous value is stored again for %s, because the change has not taken effect there.",
         after.settings().stream()
             .filter(one -> !before.directives().containsKey(one.key()))
             .map(one -> new Item(edges.nameOf(one.scope()), one.attribute())));

@@ -3,7 +3,6 @@ package io.sluice.confignode.core.settings;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.confignode.core.metadata.FormerSetting;
 import io.sluice.confignode.core.metadata.ManagementImage;
-import io.sluice.confignode.core.metadata.Sender;
 import io.sluice.confignode.core.metadata.SenderScope;
 import io.sluice.confignode.core.metadata.SettingsHistory;
 import io.sluice.confignode.core.metadata.StoredDirective;
@@ -61,19 +60,15 @@ public final class DirectiveIndex {
   }
 
   /** Returns the directives that are stored for a sender, newest first. */
-  List<StoredDirective> storedFor(Sender.Profile sender) {
-    return stored
-        .scopesOf(sender)
-        .flatMap(scope -> stored.in(scope).stream())
-        .sorted(StoredDirective.OLDEST_FIRST.reversed())
-        .toList();
+  List<StoredDirective> storedFor(Edge sender) {
+    return stored.of(sender).sorted(StoredDirective.OLDEST_FIRST.reversed()).toList();
   }
 
   /**
    * Returns the newest stored or former setting for a sender that gives an attribute this value.
    */
   Optional<StoredDirective> newestWith(
-      Sender.Profile sender, String attribute, String reported, Predicate<Directive> condition) {
+      Edge sender, String attribute, String reported, Predicate<Directive> condition) {
     return everStored
         .scopesOf(sender)
         .map(scope -> byValue.computeIfAbsent(scope, this::groupByValue))

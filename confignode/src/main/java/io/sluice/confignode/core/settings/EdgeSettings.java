@@ -39,11 +39,7 @@ public final class EdgeSettings {
   public EdgeSettings(DirectiveIndex index, Edge edge) {
     this.index = index;
     this.edge = edge;
-    this.stored = index.storedFor(edge.profile());
-  }
-
-  Edge edge() {
-    return edge;
+    this.stored = index.storedFor(edge);
   }
 
   /** Returns the newest stored setting of each attribute, oldest first. */
@@ -63,13 +59,15 @@ public final class EdgeSettings {
     return stored.stream().filter(one -> one.attribute().equals(attribute)).findFirst();
   }
 
-  /** Returns the settings to send, and the requests from a time on, oldest first. */
-  public List<Directive> directives(long requestsFromMs) {
+  /**
+   * Returns the settings to send, and the requests since the sender's first contact, oldest first.
+   */
+  public List<Directive> directives() {
     Stream<Directive> requests =
         stored.stream()
             .map(StoredDirective::directive)
-            .filter(one -> one instanceof Directive.Request && one.id() >= requestsFromMs);
-    return Stream.concat(wanted().stream().map(this::toSend), requests)
+            .filter(one -> one instanceof Directive.Request && one.id() >= edge.firstContactMs());
+    return Stream.concat(wanted().stream().map(this::toSend).filter(one -> !isMoot(one)), requests)
         .sorted(Comparator.comparingLong(Directive::id))
         .toList();
   }
@@ -78,26 +76,52 @@ public final class EdgeSettings {
    * A sender ignores a setting that is older than one that it has tried. If that one has failed and
    * was withdrawn, a sender that has missed the older one gets it under the ID of the failed one.
    */
-  private Directive toSend(StoredDirective wanted) {
+  private Directive.Setting toSend(StoredDirective wanted) {
     Directive.Setting setting = wanted.setting();
     return edge.outcomes()
         .latestOf(setting.attribute())
         .filter(tried -> tried.state() == Outcome.State.FAILED && tried.id() > setting.id())
         .filter(tried -> index.past().versions().containsKey(tried.id()))
-        .filter(tried -> edge.valueOf(setting.attribute()).isPresent() && !edge.has(setting))
-        .filter(
-            tried ->
-                running(setting.attribute())
-                    .filter(one -> one.directive().id() > setting.id())
-                    .isEmpty())
+        .filter(tried -> hasMissed(setting))
         .map(tried -> setting.withId(tried.id()))
         .orElse(setting);
+  }
+
+  /**
+   * A value of the sender's own is no evidence, because it may have been set after the setting was
+   * applied.
+   */
+  private boolean hasMissed(Directive.Setting setting) {
+    String attribute = setting.attribute();
+    return !edge.has(setting)
+        && running(attribute)
+            .map(one -> one.directive().id() < setting.id())
+            .orElseGet(
+                () ->
+                    setting.isDocument()
+                        && edge.valueOf(attribute).filter(String::isEmpty).isPresent());
+  }
+
+  /**
+   * A sender need not apply a value that it already has, if it does not accept that value from the
+   * receiver.
+   */
+  private boolean isMoot(Directive.Setting setting) {
+    boolean forbidden =
+        !edge.isManaged()
+            || !setting.needs().stream().allMatch(edge.status().orElseThrow().kinds()::contains);
+    boolean failed =
+        edge.outcomes().of(setting).filter(one -> one.state() == Outcome.State.FAILED).isPresent();
+    return setting.isDocument()
+        ? setting.value().isEmpty() && (forbidden || (failed && edge.has(setting)))
+        : (forbidden || failed) && edge.has(setting);
   }
 
   /** Returns the stored or former setting that has given an attribute its present value. */
   public Optional<StoredDirective> running(String attribute) {
     return wanted(attribute)
-        .filter(one -> isApplied(one.directive()) && edge.has(one.setting()))
+        .filter(
+            one -> (isApplied(one.directive()) || isMoot(one.setting())) && edge.has(one.setting()))
         .or(() -> newestWithValue(attribute, this::isApplied))
         // A sender that has lost its outcomes can have a document only from a statement.
         .or(
@@ -110,7 +134,7 @@ public final class EdgeSettings {
   private Optional<StoredDirective> newestWithValue(
       String attribute, Predicate<Directive> condition) {
     return edge.valueOf(attribute)
-        .flatMap(value -> index.newestWith(edge.profile(), attribute, value, condition));
+        .flatMap(value -> index.newestWith(edge, attribute, value, condition));
   }
 
   private boolean isApplied(Directive setting) {
@@ -139,7 +163,8 @@ public final class EdgeSettings {
 
   public State state(String attribute) {
     Optional<StoredDirective> wanted = wanted(attribute);
-    Optional<Directive> open = wanted.map(this::toSend).filter(edge.outcomes()::isOpen);
+    Optional<Directive.Setting> open =
+        wanted.map(this::toSend).filter(one -> edge.outcomes().isOpen(one) && !isMoot(one));
     if (open.isPresent()) {
       return open.flatMap(edge.outcomes()::of).isPresent() ? State.FAILED : State.PENDING;
     }

@@ -27,15 +27,23 @@ final class FoundValues {
 
   private final DirectiveIndex index;
   private final KnownEdges edges;
+  private final long nowMs;
   private final ScopeIndex stored;
+  private final ScopeIndex foundEarlier;
   private final List<StoredDirective> found = new ArrayList<>();
   private long rank;
   private long charsLeft = CHARS_MAX;
 
-  FoundValues(ManagementImage image, DirectiveIndex index, KnownEdges edges) {
+  FoundValues(ManagementImage image, DirectiveIndex index, KnownEdges edges, long nowMs) {
+    this.nowMs = nowMs;
     this.index = index;
     this.edges = edges;
     this.stored = new ScopeIndex(image.settings().stream());
+    this.foundEarlier =
+        new ScopeIndex(
+            image.past().former().values().stream()
+                .filter(FormerSetting::wasFound)
+                .map(FormerSetting::stored));
     this.rank =
         Stream.concat(
                 image.settings().stream(),
@@ -58,13 +66,13 @@ final class FoundValues {
     boolean allKnown = true;
     for (Edge edge : edges.in(scope)) {
       var settings = new EdgeSettings(index, edge);
-      if (edge.status().isPresent() && settings.deviates(attribute)) {
+      if (isUnexplained(edge, settings, attribute)) {
         Optional<String> value = settings.value(attribute).filter(text -> isValid(attribute, text));
         allKnown &= value.isPresent();
         value.ifPresent(
             text ->
                 ids.put(
-                    new Assignment(SenderScope.of(edge.profile()), attribute, text),
+                    new Assignment(scopeOf(edge, attribute), attribute, text),
                     settings
                         .wanted(attribute)
                         .flatMap(any -> edge.outcomes().latestOf(attribute))
@@ -75,13 +83,15 @@ final class FoundValues {
 
     Map<Assignment, Long> recorded = new LinkedHashMap<>();
     if (allKnown && stored.covering(scope).noneMatch(one -> one.attribute().equals(attribute))) {
-      usualValue(attribute, ids)
-          .ifPresent(
-              usual -> {
-                recorded.put(new Assignment(scope, attribute, usual), 0L);
-                ids.entrySet()
-                    .removeIf(one -> one.getValue() == 0 && one.getKey().value().equals(usual));
-              });
+      // A sender that appears later has no document, and its other values are not known.
+      Optional<String> initial = ManagedKind.ofSetting(attribute).map(kind -> "");
+      initial.ifPresent(value -> recorded.put(new Assignment(scope, attribute, value), 0L));
+      Optional<String> usual = usualValue(ids, edges.in(scope).size()).or(() -> initial);
+      if (!usual.equals(initial)) {
+        recorded.put(new Assignment(scope.knownAt(nowMs), attribute, usual.orElseThrow()), 0L);
+      }
+      ids.entrySet()
+          .removeIf(one -> one.getValue() == 0 && usual.equals(Optional.of(one.getKey().value())));
     }
     recorded.putAll(ids);
 
@@ -92,15 +102,44 @@ final class FoundValues {
     }
   }
 
+  private boolean isUnexplained(Edge edge, EdgeSettings settings, String attribute) {
+    if (edge.status().isEmpty() || isSetThroughOtherPipe(edge, attribute)) {
+      return false;
+    }
+    return settings.deviates(attribute)
+        || (settings.state(attribute) == EdgeSettings.State.FAILED
+            && settings.running(attribute).isEmpty()
+            && foundEarlier
+                .of(edge)
+                .noneMatch(one -> one.attribute().equals(attribute) && edge.has(one.setting())));
+  }
+
+  /** The pipes of a sink share all attributes but the selection. */
+  private boolean isSetThroughOtherPipe(Edge edge, String attribute) {
+    return !attribute.equals(Directive.Setting.SELECTION)
+        && edges
+            .siblings(edge)
+            .filter(other -> other.valueOf(attribute).equals(edge.valueOf(attribute)))
+            .anyMatch(
+                other ->
+                    new EdgeSettings(index, other).state(attribute) == EdgeSettings.State.CURRENT);
+  }
+
+  private static SenderScope scopeOf(Edge edge, String attribute) {
+    return new SenderScope(
+        edge.profile().clusterId().toString(),
+        ManagedKind.ofSetting(attribute).isPresent() ? "" : edge.profile().pipe());
+  }
+
   private static boolean isValid(String attribute, String value) {
     return new Directive.Setting(0, FormerSetting.FOUND, attribute, value).reported().isPresent();
   }
 
   /**
-   * Returns the commonest value of the senders without a stored setting. It also stands for those
-   * that appear later.
+   * Returns the commonest value of the senders without a stored setting, unless it is that of one
+   * among several.
    */
-  private static Optional<String> usualValue(String attribute, Map<Assignment, Long> ids) {
+  private static Optional<String> usualValue(Map<Assignment, Long> ids, int senders) {
     Map<String, Long> counts =
         ids.entrySet().stream()
             .filter(one -> one.getValue() == 0)
@@ -109,7 +148,7 @@ final class FoundValues {
                     one -> one.getKey().value(), TreeMap::new, Collectors.counting()));
     return counts.entrySet().stream()
         .max(Map.Entry.comparingByValue())
-        .map(Map.Entry::getKey)
-        .or(() -> ManagedKind.ofSetting(attribute).map(kind -> ""));
+        .filter(one -> one.getValue() > 1 || senders == 1)
+        .map(Map.Entry::getKey);
   }
 }

@@ -16,8 +16,7 @@ public final class KnownEdges {
   public KnownEdges(List<Edge> all) {
     this.all = all;
     for (Edge edge : all) {
-      Stream.of(edge.profile().clusterName(), edge.profile().clusterId().toString())
-          .distinct()
+      edge.keys()
           .forEach(key -> byNameOrId.computeIfAbsent(key, absent -> new ArrayList<>()).add(edge));
     }
   }
@@ -27,7 +26,7 @@ public final class KnownEdges {
         scope,
         absent ->
             (scope.isPattern() ? all : byNameOrId.getOrDefault(scope.senders(), List.of()))
-                .stream().filter(edge -> scope.includes(edge.profile())).toList());
+                .stream().filter(edge -> edge.isIn(scope)).toList());
   }
 
   /**
@@ -39,8 +38,9 @@ public final class KnownEdges {
     if (!second.pipe().isEmpty() && !second.pipe().equals(pipe)) {
       return List.of();
     }
-    var one = new SenderScope(first.senders(), pipe);
-    var other = new SenderScope(second.senders(), pipe);
+    long knownAtMs = Math.min(first.knownAtMs(), second.knownAtMs());
+    var one = new SenderScope(first.senders(), pipe, knownAtMs);
+    var other = new SenderScope(second.senders(), pipe, knownAtMs);
     if (one.includes(other)) {
       return List.of(other);
     } else if (other.includes(one)) {
@@ -50,17 +50,26 @@ public final class KnownEdges {
     boolean byId = one.isClusterId() || other.isClusterId();
     boolean oneIsSmaller = in(one).size() < in(other).size();
     return in(oneIsSmaller ? one : other).stream()
-        .map(Edge::profile)
-        .filter((oneIsSmaller ? other : one)::includes)
+        .filter(edge -> edge.isIn(oneIsSmaller ? other : one))
         .map(
-            sender ->
-                new SenderScope(
-                    byId || sender.clusterName().isEmpty() || sender.clusterName().contains("*")
-                        ? sender.clusterId().toString()
-                        : sender.clusterName(),
-                    pipe))
+            edge ->
+                byId || edge.name().contains("*")
+                    ? edge.profile().clusterId().toString()
+                    : edge.name())
+        .map(key -> new SenderScope(key, pipe, knownAtMs))
         .distinct()
         .toList();
+  }
+
+  /** Returns the other pipes of a sender's cluster. */
+  Stream<Edge> siblings(Edge edge) {
+    return byNameOrId.get(edge.profile().clusterId().toString()).stream()
+        .filter(other -> !other.profile().equals(edge.profile()));
+  }
+
+  /** Returns the text of a name or a cluster ID, and both of these for its known senders. */
+  Stream<String> aliases(SenderScope scope) {
+    return Stream.concat(Stream.of(scope.senders()), in(scope).stream().flatMap(Edge::keys));
   }
 
   /** Returns a scope for a message, with the name of a known sender in place of its cluster ID. */

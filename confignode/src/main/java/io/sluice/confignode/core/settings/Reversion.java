@@ -12,7 +12,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -60,10 +59,7 @@ final class Reversion {
         Stream.concat(
                 image.settings().stream().map(one -> new FormerSetting(one, NOT_ENDED)),
                 past.former().values().stream())
-            .filter(
-                one ->
-                    statement.attributes().isEmpty()
-                        || statement.attributes().contains(one.stored().attribute()))
+            .filter(one -> statement.concerns(one.stored().attribute()))
             .sorted(PRECEDENCE)
             .collect(
                 Collectors.groupingBy(
@@ -116,16 +112,8 @@ final class Reversion {
   }
 
   private static List<SenderScope> widest(List<SenderScope> scopes) {
-    List<SenderScope> patterns = scopes.stream().filter(SenderScope::isPattern).toList();
-    Set<SenderScope> all = Set.copyOf(scopes);
-    return scopes.stream()
-        .filter(
-            scope -> scope.pipe().isEmpty() || !all.contains(new SenderScope(scope.senders(), "")))
-        .filter(
-            scope ->
-                patterns.stream()
-                    .noneMatch(wider -> wider.includes(scope) && !scope.includes(wider)))
-        .toList();
+    var all = new ScopeSet(scopes);
+    return scopes.stream().filter(scope -> all.covering(scope).allMatch(scope::includes)).toList();
   }
 
   /**
@@ -142,11 +130,14 @@ final class Reversion {
   }
 
   private List<Assignment> values(String attribute, List<SenderScope> changed) {
+    var parts = new ScopeSet(changed);
     Map<SenderScope, Assignment> values = new LinkedHashMap<>();
     for (FormerSetting one : byAttribute.get(attribute)) {
       if (one.stored().directive().id() < undoneId && one.endedBy() > statement.target()) {
-        for (SenderScope part : changed) {
-          for (SenderScope scope : edges.common(one.stored().scope(), part)) {
+        SenderScope earlier = one.stored().scope();
+        for (SenderScope part :
+            earlier.isPattern() ? changed : parts.candidates(edges.aliases(earlier)).toList()) {
+          for (SenderScope scope : edges.common(earlier, part)) {
             values.remove(scope);
             if (scope.isPattern()) {
               values.keySet().removeIf(scope::includes);

@@ -15,8 +15,10 @@ final class SettingLimits {
   private static final int SETTINGS_MAX = 10_000;
   private static final int VALUE_CHARS_MAX = SETTINGS_MAX * Directive.VALUE_CHARS_MAX;
   private static final int VERSIONS_MAX = 5_000;
-  private static final int FORMER_SETTINGS_MAX = 20_000;
-  private static final int FORMER_CHARS_MAX = 5_000_000;
+  private static final int FORMER_SETTINGS_MAX = 3 * SETTINGS_MAX;
+
+  /** Holds all that one statement can replace, with room for the statements that bring it back. */
+  private static final int FORMER_CHARS_MAX = VALUE_CHARS_MAX + 5_000_000;
 
   private SettingLimits() {}
 

@@ -8,7 +8,6 @@ import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ManagementImage;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.core.metadata.SenderScope;
-import io.sluice.confignode.core.metadata.SettingsHistory;
 import io.sluice.confignode.core.metadata.SettingsVersion;
 import io.sluice.confignode.core.metadata.StoredDirective;
 import java.util.ArrayList;
@@ -16,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -77,14 +75,18 @@ public final class SettingsPlan {
    * have instead.
    */
   private void replace(Map<String, List<SenderScope>> scopes) {
-    stored.stream()
-        .filter(
-            one ->
-                scopes.getOrDefault(one.attribute(), List.of()).stream()
-                    .anyMatch(scope -> scope.includes(one.scope())))
-        .forEach(this::end);
+    scopes.forEach(
+        (attribute, parts) -> {
+          var replaced = new ScopeSet(parts);
+          stored.stream()
+              .filter(
+                  one ->
+                      one.attribute().equals(attribute)
+                          && replaced.covering(one.scope()).findAny().isPresent())
+              .forEach(this::end);
+        });
     if (versioned) {
-      var found = new FoundValues(image.management(), index, edges);
+      var found = new FoundValues(image.management(), index, edges, version.id());
       scopes.forEach((attribute, parts) -> parts.forEach(scope -> found.add(scope, attribute)));
       for (StoredDirective value : found.all()) {
         records.add(new MetadataRecord.DirectiveSet(value));
@@ -101,8 +103,8 @@ public final class SettingsPlan {
   }
 
   /**
-   * Withdraws the settings of the version's attributes. What they have replaced returns if a sender
-   * still runs it.
+   * Withdraws the settings of the version's attributes. What they have replaced can return; see
+   * {@link Resumption}.
    */
   public List<MetadataRecord> reset() throws StatusException {
     Map<Boolean, List<StoredDirective>> named =
@@ -111,7 +113,11 @@ public final class SettingsPlan {
             .collect(
                 Collectors.partitioningBy(one -> version.attributes().contains(one.attribute())));
     List<StoredDirective> withdrawn = named.get(true);
-    if (withdrawn.isEmpty()) {
+    if (withdrawn.isEmpty()
+        && image.management().replacedExceptions().stream()
+            .noneMatch(
+                one ->
+                    version.scope().includes(one.scope()) && version.concerns(one.attribute()))) {
       throw new StatusException(
           StatusCode.PIPE_ERROR,
           "No such setting is stored for %s. Use a pattern that SHOW SENDER SETTINGS lists."
@@ -120,8 +126,9 @@ public final class SettingsPlan {
     requireWholeStatements(withdrawn, named.get(false));
 
     withdrawn.forEach(this::end);
-    stillRunning(Set.copyOf(withdrawn))
-        .forEach(key -> records.add(new MetadataRecord.SettingResumed(key)));
+    new Resumption(index, edges, version.scope(), Set.copyOf(withdrawn))
+        .settings()
+        .forEach(one -> records.add(new MetadataRecord.SettingResumed(one.key())));
     return finish();
   }
 
@@ -146,31 +153,6 @@ public final class SettingsPlan {
           "The same statement has also set %s. Reset that too, or first set it again in a statement of its own."
               .formatted(String.join(", ", rest)));
     }
-  }
-
-  /**
-   * Returns the keys of the replaced settings that senders run because they have not applied a
-   * withdrawn one.
-   */
-  private Set<String> stillRunning(Set<StoredDirective> withdrawn) {
-    SettingsHistory past = index.past();
-    Set<Long> resets =
-        past.versions().values().stream()
-            .filter(one -> one.action() == SettingsVersion.Action.RESET)
-            .map(SettingsVersion::number)
-            .collect(Collectors.toSet());
-    Set<String> keys = new TreeSet<>();
-    for (Edge edge : edges.in(version.scope())) {
-      var settings = new EdgeSettings(index, edge);
-      settings.wanted().stream()
-          .filter(one -> withdrawn.contains(one) && edge.outcomes().isOpen(one.directive()))
-          .flatMap(one -> settings.running(one.attribute()).stream())
-          .filter(running -> version.scope().includes(running.scope()))
-          .map(running -> past.former().get(running.key()))
-          .filter(former -> former != null && !resets.contains(former.endedBy()))
-          .forEach(former -> keys.add(former.stored().key()));
-    }
-    return keys;
   }
 
   private List<MetadataRecord> finish() throws StatusException {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.manage.Directive;
+import io.sluice.common.sync.manage.Outcomes;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.SenderScope;
 import io.sluice.confignode.core.settings.SimulatedFleet.Site;
@@ -34,10 +35,28 @@ class SettingVersionsTest {
     fleet.revert("site*", 0);
     assertThat(fleet.values(LINGER)).containsExactly("1400", "7", "1400");
     assertThat(fleet.values(RULES)).containsOnly("");
+    assertThat(fleet.image.management().replacedExceptions()).isEmpty();
 
     fleet.revert("*", 1);
     assertThat(fleet.values(LINGER)).containsOnly("0");
     assertThat(fleet.values(RULES)).containsOnly("new");
+  }
+
+  @Test
+  void aRevertGivesNoSenderTheOwnValueOfOthers() throws StatusException {
+    fleet.sites.values().forEach(site -> site.values.put(LINGER, "7"));
+    fleet.set("site*", LINGER, "0", RULES, "new");
+    fleet.join("site4");
+    fleet.revert("site*", 0);
+    assertThat(fleet.note)
+        .isEqualTo("No earlier value is known for site4 (linger_ms), so the present one stays.");
+    fleet.join("site5");
+    assertThat(fleet.values(LINGER)).containsExactly("7", "7", "7", "0", "1400");
+    assertThat(fleet.values(RULES)).containsOnly("");
+
+    fleet.set("site*", LINGER, "1");
+    fleet.revert("site*", 2);
+    assertThat(fleet.values(LINGER)).containsExactly("7", "7", "7", "0", "1400");
   }
 
   @Test
@@ -99,6 +118,82 @@ class SettingVersionsTest {
   }
 
   @Test
+  void withdrawingAFailedChangeKeepsAValueOfTheSender() throws StatusException {
+    fleet.set("site*", LINGER, "1");
+    site1.values.put(LINGER, "7");
+    site1.rejected.add("2");
+    fleet.set("site1", LINGER, "2");
+
+    fleet.reset("site1", LINGER);
+    assertThat(fleet.values(LINGER)).containsExactly("7", "1", "1");
+  }
+
+  @Test
+  void aDeadSenderDoesNotBringBackAValueThatOthersHaveLeft() throws StatusException {
+    fleet.set("site*", TTL, "1h");
+    site3.online = false;
+    fleet.set("site*", TTL, "365d");
+
+    fleet.reset("site*", TTL);
+    assertThat(fleet.image.management().settings()).isEmpty();
+  }
+
+  @Test
+  void withdrawingAFailedChangeBringsBackExceptionsThatHadNotArrived() throws StatusException {
+    fleet.set("site*", RULES, "usual");
+    site2.online = false;
+    fleet.set("site2", RULES, "press");
+    fleet.set("site9", RULES, "planned");
+    fleet.sites.values().forEach(site -> site.rejected.add("bad"));
+    fleet.set("site*", RULES, "bad");
+
+    fleet.reset("site*", RULES);
+    site2.online = true;
+    fleet.join("site9");
+    fleet.settle();
+    assertThat(fleet.values(RULES)).containsExactly("usual", "press", "usual", "planned");
+  }
+
+  @Test
+  void aListedExceptionThatWasReplacedCanBeWithdrawn() throws StatusException {
+    fleet.set("site1", LINGER, "1");
+    fleet.set("site*", LINGER, "2");
+    assertThat(fleet.image.management().replacedExceptions()).hasSize(1);
+
+    fleet.reset("site1", LINGER);
+    assertThat(fleet.image.management().replacedExceptions()).isEmpty();
+    assertThat(fleet.values(LINGER)).containsOnly("2");
+  }
+
+  @Test
+  void anOwnValueUnderAFailedSettingIsNamedAndRecorded() throws StatusException {
+    fleet.set("*", LINGER, "1");
+    site2.outcomes = Outcomes.NONE;
+    site2.values.put(LINGER, "7");
+    site2.rejected.add("1");
+    fleet.settle();
+    fleet.set("*", LINGER, "2");
+    assertThat(fleet.note).contains("site2 (linger_ms)");
+
+    fleet.revert("*", 1);
+    assertThat(fleet.values(LINGER)).containsExactly("1", "7", "1");
+  }
+
+  @Test
+  void exceptionsThatAreTooLargeForOneRevertReturnOneByOne() throws StatusException {
+    String text = "x".repeat(18_000);
+    for (int site = 0; site < 300; site++) {
+      fleet.set("site" + site, RULES, text + site);
+    }
+    fleet.set("site*", RULES, "all");
+    assertThatThrownBy(() -> fleet.revert("site*", 300)).hasMessageContaining("Name fewer senders");
+
+    fleet.revert("site1", 300);
+    fleet.revert("site2", 300);
+    assertThat(fleet.values(RULES)).containsExactly(text + 1, text + 2, "all");
+  }
+
+  @Test
   void withdrawingAnAppliedChangeChangesNoSenderAndIsNoticedAtAReplacement()
       throws StatusException {
     fleet.set("site*", RULES, "usual");
@@ -117,6 +212,19 @@ class SettingVersionsTest {
   }
 
   @Test
+  void aRevertSucceedsAtASenderThatHasTheValueButWouldNotAcceptIt() throws StatusException {
+    site1.rejected.addAll(List.of("root.**", "root.secret.**"));
+    fleet.set("site1", RULES, "first");
+    fleet.set("site1", RULES, "second");
+    fleet.set("site1", "selection", "root.secret.**");
+
+    fleet.revert("site1", 1);
+    fleet.settle();
+    assertThat(site1.value(RULES)).isEqualTo("first");
+    assertThat(site1.settings().state("selection")).isEqualTo(EdgeSettings.State.CURRENT);
+  }
+
+  @Test
   void aTextThatARestoredReceiverHasLostIsNeitherReplacedNorRemoved() throws StatusException {
     ClusterImage backup = fleet.image;
     fleet.set("site1", RULES, "lost");
@@ -132,21 +240,21 @@ class SettingVersionsTest {
 
   @Test
   void aRestoredReceiverDoesNotUndoAChangeAtASenderWhoseLaterOneHasFailed() throws StatusException {
-    fleet.set("site*", LINGER, "1");
+    fleet.set("site*", RULES, "old");
     ClusterImage backup = fleet.image;
-    fleet.set("site*", LINGER, "2");
-    site1.rejected.add("3");
-    fleet.set("site*", LINGER, "3");
+    fleet.set("site*", RULES, "");
+    site1.rejected.add("new");
+    fleet.set("site*", RULES, "new");
 
     fleet.image = backup;
     fleet.settle();
-    assertThat(fleet.values(LINGER)).containsExactly("2", "3", "3");
+    assertThat(fleet.values(RULES)).containsExactly("", "new", "new");
   }
 
   @Test
   void theHistoryIsBoundedAndItsOldestVersionCanStillBeReached() throws StatusException {
     String text = "x".repeat(Directive.DOCUMENT_CHARS_MAX - 10);
-    for (int version = 1; version <= 300; version++) {
+    for (int version = 1; version <= 1_300; version++) {
       fleet.set("*", RULES, text + version);
     }
     long oldest = fleet.image.management().past().oldest();

@@ -40,22 +40,28 @@ final class SimulatedFleet {
   /** One sender. */
   final class Site {
     final Sender.Profile profile;
+    final long firstContactMs = ++lastId;
     final Map<String, String> values =
         new HashMap<>(Map.of("selection", "root.**", LINGER, "1400"));
     final Set<String> rejected = new HashSet<>();
     Outcomes outcomes = Outcomes.NONE;
+    String kinds = "mqtt_rules,ttl";
     boolean online = true;
 
     Site(String name) {
       profile =
-          new Sender.Profile(new UUID(0xAL << 60, ++lastId), name, "p", 1, 1, "root." + name, 30);
+          new Sender.Profile(
+              new UUID(0xAL << 60, firstContactMs), name, "p", 1, 1, "root." + name, 30);
     }
 
     Edge edge() {
-      Map<String, String> reported = new HashMap<>();
+      Map<String, String> reported = new HashMap<>(Map.of("managed_kinds", kinds));
       values.forEach(
           (name, value) -> reported.put(name, new Directive.Setting(0, "", name, value).summary()));
-      return new Edge(profile, Optional.of(new SenderStatus("root.**", reported, outcomes, 0, 0)));
+      return new Edge(
+          profile,
+          firstContactMs,
+          Optional.of(new SenderStatus("root.**", reported, outcomes, 0, 0)));
     }
 
     EdgeSettings settings() {
@@ -69,7 +75,7 @@ final class SimulatedFleet {
     /** A statement fails as a whole. */
     void heartbeat() {
       List<Directive.Setting> open =
-          settings().directives(0).stream()
+          settings().directives().stream()
               .filter(outcomes::isOpen)
               .map(Directive.Setting.class::cast)
               .toList();

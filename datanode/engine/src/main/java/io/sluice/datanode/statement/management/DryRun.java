@@ -84,8 +84,13 @@ record DryRun(
             .map(one -> one.setting().attribute())
             .map(name -> Directive.Setting.text(name, valueOf(status, name)))
             .collect(Collectors.joining(","));
+    // A sender need not accept a value of its pipe or sink that it already has.
+    List<ParsedSetting> checked =
+        settings.stream()
+            .filter(one -> one.setting().isDocument() || changing.contains(one))
+            .toList();
     return ParsedSetting.obstacle(
-            settings, optIn, Optional.ofNullable(ttls.get(valueOf(status, ManagedKind.TTL.key()))))
+            checked, optIn, Optional.ofNullable(ttls.get(valueOf(status, ManagedKind.TTL.key()))))
         .map(cause -> new Prediction(Effect.REJECTED, cause))
         .orElseGet(() -> new Prediction(Effect.CHANGED, "Replaces " + present));
   }

@@ -35,7 +35,8 @@ record SettingRows(ZoneId zone) {
     ResultTable table =
         new ResultTable()
             .text("Senders", "Pipe", "Attribute", "Value", "User", "Time")
-            .columns(TSDataType.INT64, "Version", "EndedBy");
+            .columns(TSDataType.INT64, "Version", "EndedBy")
+            .text("KnownAt");
     List<Directive.Setting> settings = new ArrayList<>();
     for (DirectivesInfo stored : answer.getDirectives()) {
       Directive.Setting setting = settingOf(stored);
@@ -48,7 +49,8 @@ record SettingRows(ZoneId zone) {
           setting.user(),
           ShownTime.of(setting.id(), zone),
           stored.isSetVersion() ? stored.getVersion() : null,
-          stored.isSetEndedBy() ? stored.getEndedBy() : null);
+          stored.isSetEndedBy() ? stored.getEndedBy() : null,
+          stored.isSetKnownAtMs() ? ShownTime.of(stored.getKnownAtMs(), zone) : null);
     }
     return table.result().withNote(noteOn(settings));
   }

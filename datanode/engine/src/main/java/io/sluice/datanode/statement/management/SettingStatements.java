@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Executes ALTER SENDERS and its dry run for one user. */
 record SettingStatements(
@@ -92,9 +93,11 @@ record SettingStatements(
 
   StatementResult revert(ManagementStatement.Revert revert) throws StatusException {
     regions.features().require(Feature.SETTING_VERSIONS);
+    List<String> names = names(revert.attributes());
+    rejectDocumentsIf(!revert.pipe().isEmpty(), names.stream());
     DirectResp answer =
         alter(
-            new SettingsChange(revert.senders(), revert.pipe(), user, names(revert.attributes()))
+            new SettingsChange(revert.senders(), revert.pipe(), user, names)
                 .setTarget(revert.version())
                 .setDryRun(revert.dryRun()));
     if (!revert.dryRun()) {
@@ -160,12 +163,9 @@ record SettingStatements(
     List<Directive.Setting> settings = new ArrayList<>();
     ManagedSettings.validate(set.attributes())
         .forEach((name, value) -> settings.add(new Directive.Setting(0, user, name, value)));
-    if ((!set.pipe().isEmpty() || settings.stream().anyMatch(Directive.Setting::isAddress))
-        && settings.stream().anyMatch(Directive::isDocument)) {
-      throw new StatusException(
-          StatusCode.PIPESINK_ERROR,
-          "MQTT rules, TTLs and continuous queries concern the whole sender. Set them without PIPE, host and port.");
-    }
+    rejectDocumentsIf(
+        !set.pipe().isEmpty() || settings.stream().anyMatch(Directive.Setting::isAddress),
+        settings.stream().map(Directive.Setting::attribute));
     for (Directive.Setting setting : settings) {
       String mistake =
           setting.attribute().equals(ManagedKind.TTL.key()) ? SettingParser.noteOn(setting) : "";
@@ -174,6 +174,15 @@ record SettingStatements(
       }
     }
     return parser.parse(settings);
+  }
+
+  private static void rejectDocumentsIf(boolean concernsPipe, Stream<String> attributes)
+      throws StatusException {
+    if (concernsPipe && attributes.anyMatch(name -> ManagedKind.ofSetting(name).isPresent())) {
+      throw new StatusException(
+          StatusCode.PIPESINK_ERROR,
+          "MQTT rules, TTLs and continuous queries concern the whole sender. Set them without PIPE, host and port.");
+    }
   }
 
   private static String noteOnFunctions(List<ParsedSetting> parsed) {

@@ -139,20 +139,23 @@ final class StateCodec {
         version < 2 ? 0 : in.readLong(),
         in.readInt(),
         readItems(in, version),
-        new Subscription.Memory(
+        readMemory(in, version));
+  }
+
+  private static Subscription.Memory readMemory(DataInput in, int version) throws IOException {
+    var missing = new TreeSet<>(readTexts(in));
+    if (version < 2) {
+      return new Subscription.Memory(missing, Identities.NONE, Lateness.NONE);
+    }
+    return new Subscription.Memory(
+        missing,
+        new Identities(
             new TreeSet<>(readTexts(in)),
-            version < 2
-                ? Identities.NONE
-                : new Identities(
-                    new TreeSet<>(readTexts(in)),
-                    new TreeSet<>(readTexts(in)),
-                    readMap(in, one -> new Identities.Binding(one.readUTF(), one.readUTF()))),
-            version < 2
-                ? Lateness.NONE
-                : new Lateness(
-                    readMap(
-                        in, one -> new Lateness.Lag(one.readLong(), one.readUTF(), one.readLong())),
-                    readList(in))));
+            new TreeSet<>(readTexts(in)),
+            readMap(in, one -> new Identities.Binding(one.readUTF(), one.readUTF()))),
+        new Lateness(
+            readMap(in, one -> new Lateness.Lag(one.readLong(), one.readUTF(), one.readLong())),
+            readList(in)));
   }
 
   private static Map<Integer, Subscription.Item> readItems(DataInput in, int version)

@@ -128,9 +128,7 @@ export function editButton(row, onChanged) {
   return (
     kind &&
     mayConfigure() &&
-    button("Edit", () =>
-      editRunning(kind, edgeTarget(null, row.Senders ?? ""), onChanged, row.Value ?? ""),
-    )
+    button("Edit", () => editRunning(kind, edgeTarget(null, row.Senders ?? ""), onChanged, row))
   );
 }
 
@@ -154,11 +152,14 @@ async function loadStored({ name }, edges) {
  * Returns the text that most of some edges run, if any of them has a known one.
  * @param {Kind} kind
  * @param {Target} target
+ * @param {Row} [setting] leaves out the edges for which another one is stored
  */
-async function loadRunning({ name }, target) {
+async function loadRunning({ name }, target, setting) {
   // The result for a large fleet can exceed its limit.
-  const rows = await selectRows(`SHOW SENDER CONFIGURATION ${target.quoted()}`).catch(() => []);
-  const own = rows.filter(({ Attribute }) => Attribute === name);
+  const rows = await selectRows(`SHOW SENDER CONFIGURATION ${target.quoted()}`).catch(() => null);
+  const own = (rows ?? []).filter(
+    (row) => row.Attribute === name && (!setting || row.StoredVersion === setting.Version),
+  );
   /** @type {Map<string, number>} */
   const counts = new Map();
   for (const { Value } of own) {
@@ -168,7 +169,7 @@ async function loadRunning({ name }, target) {
   }
   return {
     text: [...counts].sort((a, b) => b[1] - a[1])[0]?.[0],
-    isUnknown: own.some(({ Value }) => typeof Value !== "string"),
+    isUnknown: !rows || own.some(({ Value }) => typeof Value !== "string"),
   };
 }
 
@@ -177,12 +178,15 @@ async function loadRunning({ name }, target) {
  * @param {Kind} kind
  * @param {Target} target
  * @param {() => Promise<void>} onChanged
- * @param {string} [known] the stored text, if it is loaded
+ * @param {Row} [setting] the row of SHOW SENDER SETTINGS that is edited
  */
-async function editRunning(kind, target, onChanged, known) {
+async function editRunning(kind, target, onChanged, setting) {
   try {
-    const stored = known ?? (await loadStored(kind, target.quoted()))?.Value ?? "";
-    const { text = stored, isUnknown } = await loadRunning(kind, target);
+    const stored = (setting ?? (await loadStored(kind, target.quoted())))?.Value ?? "";
+    const { text = stored, isUnknown } =
+      target.quoted() === quoteText("")
+        ? { isUnknown: false }
+        : await loadRunning(kind, target, setting);
     edit(kind, target, { running: text, stored, isUnknown }, onChanged);
   } catch (error) {
     showMessage(kind.label, errorNotice(error));
@@ -196,12 +200,7 @@ async function editRunning(kind, target, onChanged, known) {
 async function editLatest(kind, onChanged) {
   try {
     const stored = await loadStored(kind, "");
-    await editRunning(
-      kind,
-      edgeTarget(null, stored?.Senders ?? ""),
-      onChanged,
-      stored?.Value ?? "",
-    );
+    await editRunning(kind, edgeTarget(null, stored?.Senders ?? ""), onChanged, stored);
   } catch (error) {
     showMessage(kind.label, errorNotice(error));
   }
@@ -230,7 +229,7 @@ function edit(kind, target, { running, stored: storedAtFirst, isUnknown }, onCha
       isUnknown &&
         notice(
           "warn",
-          "An edge runs a text that this cluster no longer has. To read it, inspect the edge's settings first.",
+          "Not all texts that these edges run are known here. To read one, inspect the settings of its edge first.",
         ),
       storedAtFirst !== "" &&
         storedAtFirst !== running &&

@@ -11,7 +11,7 @@ import { configurationButtons, editButton, isConfiguration } from "./configurati
 import { dryRun } from "./dry-run.js";
 import { reportedBy } from "./reported.js";
 import { loadFleet } from "./senders.js";
-import { edgeTarget } from "./target.js";
+import { edgeTarget, pipeClause } from "./target.js";
 import { revert } from "./versions.js";
 import { liveView, showRows, timeColumn } from "./view.js";
 
@@ -126,11 +126,6 @@ export function changeSettings(sender, onChanged) {
   });
 }
 
-/** @param {Row | undefined} row */
-function pipeClause(row) {
-  return row?.Pipe ? ` PIPE ${quoteName(row.Pipe)}` : "";
-}
-
 /**
  * Returns the stored settings, each with the `Name` of its edge if it was made for a cluster ID.
  * `Withdrawn` lists the attributes that can only be withdrawn together.
@@ -146,16 +141,12 @@ async function loadStored(signal) {
   /** @param {Row} row */
   const together = (row) =>
     isConfiguration(row)
-      ? settings.filter(
-          ({ Time, Senders, EndedBy }) => Time === row.Time && Senders === row.Senders && !EndedBy,
-        )
+      ? settings.filter(({ Time, EndedBy }) => Time === row.Time && !EndedBy)
       : [row];
   return settings.map((row) => ({
     ...row,
     Name: names.get(row.Senders),
-    Withdrawn: together(row)
-      .map(({ Attribute }) => Attribute)
-      .join(", "),
+    Withdrawn: [...new Set(together(row).map(({ Attribute }) => Attribute))].join(", "),
   }));
 }
 
@@ -166,7 +157,14 @@ export function settingsView(_parameters, signal) {
   const table = new Table({
     label: "Stored settings",
     columns: [
-      { title: "Edges", style: "name", cell: (row) => row.Name ?? row.Senders },
+      {
+        title: "Edges",
+        style: "name",
+        cell: (row) => [
+          row.Name ?? row.Senders,
+          row.KnownAt && h("small", {}, " without later edges"),
+        ],
+      },
       { title: "Pipe", style: "muted", cell: (row) => row.Pipe ?? "all" },
       { title: "Attribute", cell: (row) => row.Attribute },
       { title: "Value", style: "wrap", cell: (row) => h("pre", { class: "stored" }, row.Value) },
@@ -186,7 +184,7 @@ export function settingsView(_parameters, signal) {
           row.EndedBy
             ? may("CREATE_PIPE", "MAINTAIN") &&
               button("Bring back", () =>
-                revert(Number(row.EndedBy) - 1, row.Senders ?? "", view.refresh),
+                revert(Number(row.EndedBy) - 1, row, view.refresh, row.Attribute ?? ""),
               )
             : may("CREATE_PIPE") && button("Withdraw", () => withdraw(row, view.refresh)),
       },

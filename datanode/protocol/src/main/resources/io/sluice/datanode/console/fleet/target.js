@@ -1,6 +1,6 @@
 /** @file Chooses the edges of a change or a request, and reports how many it reaches. */
 import { selectRows } from "../app/api.js";
-import { quoteText } from "../sql/quote.js";
+import { quoteName, quoteText } from "../sql/quote.js";
 import { field } from "../ui/controls.js";
 import { showMessage } from "../ui/dialog.js";
 import { h } from "../ui/dom.js";
@@ -65,4 +65,9 @@ function showCounts({ Senders, Unreachable, NotManaged, Note }) {
         `Not opted in: ${formatCount(notManaged)}. Such an edge ignores this until the attributes managed_selection and managed_kinds of its sink allow it.`,
       ),
   );
+}
+
+/** @param {import("../app/api.js").Row | undefined} row */
+export function pipeClause(row) {
+  return row?.Pipe ? ` PIPE ${quoteName(row.Pipe)}` : "";
 }

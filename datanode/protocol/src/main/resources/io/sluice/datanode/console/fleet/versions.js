@@ -1,6 +1,7 @@
 /** @file Lists the versions of the edges' settings, and returns to one. */
 
 import { may } from "../app/access.js";
+import { quoteName } from "../sql/quote.js";
 import { button } from "../ui/controls.js";
 import { openForm } from "../ui/dialog.js";
 import { h } from "../ui/dom.js";
@@ -8,7 +9,7 @@ import { emptyState } from "../ui/states.js";
 import { Table } from "../ui/table.js";
 import { dryRun } from "./dry-run.js";
 import { loadFleet } from "./senders.js";
-import { edgeTarget } from "./target.js";
+import { edgeTarget, pipeClause } from "./target.js";
 import { liveView, showRows, timeColumn } from "./view.js";
 
 /** @typedef {import("../app/api.js").Row} Row */
@@ -58,7 +59,7 @@ export function versionsView(_parameters, signal) {
           may("CREATE_PIPE", "MAINTAIN") &&
           row.Change !== "FOUND" &&
           Number(row.Version) > 0 &&
-          button("Undo", () => revert(Number(row.Version) - 1, row.Senders ?? "", view.refresh)),
+          button("Undo", () => revert(Number(row.Version) - 1, row, view.refresh)),
       },
     ],
     redraw: view.draw,
@@ -84,19 +85,21 @@ export function versionsView(_parameters, signal) {
 
 /**
  * @param {number} version
- * @param {string} edges the initial pattern
+ * @param {Row} row has the `Senders` and the `Pipe`
  * @param {() => Promise<void>} onChanged
+ * @param {string} [attribute] the only one to return
  */
-export function revert(version, edges, onChanged) {
-  const target = edgeTarget(null, edges);
-  const statement = () => `ALTER SENDERS ${target.quoted()} REVERT TO VERSION ${version}`;
+export function revert(version, row, onChanged, attribute = "") {
+  const target = edgeTarget(null, row.Senders ?? "");
+  const statement = () =>
+    `ALTER SENDERS ${target.quoted()}${pipeClause(row)} REVERT ${attribute && quoteName(attribute)} TO VERSION ${version}`;
   openForm({
     title: `Return to version ${version}`,
     content: [
       h(
         "p",
         {},
-        "This undoes all later changes of these edges. It becomes a new version, which you can undo too.",
+        `This undoes all later changes ${attribute && `of ${attribute} `}at these edges. It becomes a new version, which you can undo too.`,
       ),
       target.element,
       dryRun(statement),
