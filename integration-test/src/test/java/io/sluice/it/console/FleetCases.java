@@ -209,8 +209,7 @@ abstract class FleetCases extends ConsoleSteps {
     screenshot("fleet-undo");
     browser.press("Return");
     browser.awaitText("dialog", "Accepted for 1 edge");
-    eventually(
-        () -> assertThat(table(fleet.cloud(), "SHOW SENDERS").only("Failures")).isEqualTo("null"));
+    eventually(() -> assertThat(table(fleet.cloud(), "SHOW SENDERS").only("Failures")).isNull());
     run(fleet.cloud(), "ALTER SENDERS '*' RESET mqtt_rules");
   }
 }

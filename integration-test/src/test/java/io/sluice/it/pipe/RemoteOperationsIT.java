@@ -67,6 +67,8 @@ class RemoteOperationsIT {
     cloud.node().start();
     assertThat(cloud.column("SHOW SENDER VERSIONS site1", "Value"))
         .contains(EXCEPTION, USUAL, "1400");
+    // The stored status can lack the last second before the power cut, until the next heartbeat.
+    awaitRunning("linger_ms", "0 CURRENT 3");
     assertThat(cloud.column("EXPLAIN ALTER SENDERS '*' REVERT TO VERSION 2", "Effect"))
         .containsExactly("CHANGED");
     assertThat(cloud.column("ALTER SENDERS '*' REVERT TO VERSION 2", "Version"))
