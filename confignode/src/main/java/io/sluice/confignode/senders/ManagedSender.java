@@ -137,7 +137,6 @@ record ManagedSender(
     if (history.outcomes().isOpen(directive) && isExpired(directive)) {
       return Optional.of(EXPIRED);
     }
-
     if (history.outcomes().isOpen(directive) && obstacle(directive).isPresent()) {
       return obstacle(directive);
     }

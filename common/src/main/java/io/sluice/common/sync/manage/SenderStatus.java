@@ -73,6 +73,11 @@ public record SenderStatus(
     return ManagedKind.listedIn(isManaged() ? settings.getOrDefault(KINDS, "") : "");
   }
 
+  /** Returns whether the sender has opted in to the kind of a directive. */
+  public boolean allows(Directive directive) {
+    return directive.needs().map(kind -> kinds().contains(kind)).orElse(isManaged());
+  }
+
   /** Returns the value of a setting, or empty if the texts of this status were omitted. */
   public Optional<String> valueOf(String attribute) {
     return settings.containsKey(Directive.Setting.SELECTION)

@@ -41,9 +41,7 @@ public record SenderHistory(Optional<SenderStatus> status, List<Outage> outages)
 
   /** Returns the kind that a directive needs and that the sender does not allow. */
   public Optional<ManagedKind> lacks(Directive directive) {
-    return directive
-        .needs()
-        .filter(kind -> status.isEmpty() || !status.get().kinds().contains(kind));
+    return directive.needs().filter(kind -> status.isEmpty() || !status.get().allows(directive));
   }
 
   /**

@@ -107,9 +107,7 @@ public final class EdgeSettings {
    * receiver.
    */
   private boolean isMoot(Directive.Setting setting) {
-    boolean forbidden =
-        !edge.isManaged()
-            || !setting.needs().stream().allMatch(edge.status().orElseThrow().kinds()::contains);
+    boolean forbidden = edge.status().filter(status -> status.allows(setting)).isEmpty();
     boolean failed =
         edge.outcomes().of(setting).filter(one -> one.state() == Outcome.State.FAILED).isPresent();
     return setting.isDocument()
