@@ -1032,6 +1032,11 @@ struct BackupJob {
   /** A random number that the jobs of one backup share. */
   2: required i64 attempt
   3: required BackupPart part
+  /** The nodes without which the backup is complete. Since 0.6.0. */
+  4: optional set<i32> omitted
+  /** The cluster's last complete backup, and when it began. Since 0.6.0. */
+  5: optional i32 previousNumber
+  6: optional i64 previousMs
 }
 
 /** A success without a number means that the job is still running. */
@@ -1184,9 +1189,19 @@ struct BalancerResp {
   2: optional list<BalanceRow> rows
 }
 
+/** Empty if the caller belongs to another cluster. */
+struct LocateResp {
+  /** Where the answering ConfigNode listens now. */
+  1: optional ConfigNodeLocation location
+  /** The addresses of the ConfigNodes that have called it. */
+  2: optional list<Endpoint> callers
+}
+
 service ConfigNodeService {
   /** Who listens here; every ConfigNode answers, leading or not. */
   IdentityResp identify()
+  /** Exchanges addresses between ConfigNodes that have no leader. Since 0.6.0. */
+  LocateResp locate(1: string clusterId, 2: Endpoint caller)
   /** Succeeds if this node can open a connection to that ConfigNode and gets an answer; code 306 if not. Since 0.5.0. */
   Status callBack(1: string clusterId, 2: i32 nodeId)
   /** Success from the leader; the others say NOT_LEADER, like to everything below. */

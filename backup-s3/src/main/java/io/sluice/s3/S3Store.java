@@ -1,6 +1,7 @@
 package io.sluice.s3;
 
 import io.sluice.maintenance.objects.ObjectStore;
+import io.sluice.maintenance.objects.StoreUnavailableException;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.S3Exception;
@@ -24,16 +26,25 @@ record S3Store(S3Client client, String bucket, String prefix) implements ObjectS
   private static final Set<Integer> CONDITION_FAILED = Set.of(409, 412);
 
   @Override
-  public void list(ObjLongConsumer<String> visitor) throws IOException {
+  public Optional<String> listPage(Optional<String> page, ObjLongConsumer<String> visitor)
+      throws IOException {
     try {
+      ListObjectsV2Response answer =
+          client.listObjectsV2(
+              request ->
+                  request.bucket(bucket).prefix(prefix).continuationToken(page.orElse(null)));
       // Consoles create an empty object for each folder.
-      client
-          .listObjectsV2Paginator(request -> request.bucket(bucket).prefix(prefix))
-          .contents()
-          .stream()
+      answer.contents().stream()
           .filter(object -> !object.key().endsWith("/"))
           .forEach(
               object -> visitor.accept(object.key().substring(prefix.length()), object.size()));
+      Optional<String> next =
+          Optional.ofNullable(answer.nextContinuationToken()).filter(token -> !token.isEmpty());
+      if (next.isEmpty() && Boolean.TRUE.equals(answer.isTruncated())) {
+        throw new IOException(
+            "Cannot list " + this + ": the store has ended the listing before its last object.");
+      }
+      return next;
     } catch (SdkException | UncheckedIOException e) {
       throw failure("list", e);
     }
@@ -117,13 +128,17 @@ record S3Store(S3Client client, String bucket, String prefix) implements ObjectS
   }
 
   private IOException failure(String action, RuntimeException e) {
-    return new IOException(
-        "Cannot %s %s: %s."
-            .formatted(
-                action,
-                this,
-                e instanceof S3Exception answer ? explain(answer) : explainSilence(e)),
-        e);
+    String failed = "Cannot " + action + " " + this + ": ";
+    if (!(e instanceof S3Exception answer)) {
+      return new StoreUnavailableException(failed + explainSilence(e) + ".", false, e);
+    }
+    String message = failed + explain(answer) + ".";
+    return answer.statusCode() >= 500
+            || answer.isThrottlingException()
+            || answer.statusCode() == 408
+            || "RequestTimeout".equals(answer.awsErrorDetails().errorCode())
+        ? new StoreUnavailableException(message, true, e)
+        : new IOException(message, e);
   }
 
   /** Omits the store's own message, which can repeat the credentials of the request. */

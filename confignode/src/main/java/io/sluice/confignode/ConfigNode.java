@@ -316,7 +316,7 @@ public final class ConfigNode implements AutoCloseable {
     leading.attach(identity.clusterId(), group, decider);
     handler =
         new ConfigNodeHandler(
-            new ConfigNodeHandler.Self(identity.nodeId(), processId),
+            new ConfigNodeHandler.Self(member(identity.nodeId(), raftPort), processId),
             group,
             leading::duties,
             new Variables(options.dataReplicationFactor(), options.diskSpaceWarningThreshold()),

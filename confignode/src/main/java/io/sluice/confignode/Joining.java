@@ -26,6 +26,7 @@ import org.slf4j.LoggerFactory;
 /** Registers this ConfigNode at the leader, wherever that is. */
 final class Joining implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Joining.class);
+  private static final int CONNECT_MS_MAX = 3_000;
   private static final int CALL_MS_MAX = 15_000;
   private static final int PAUSE_MS = 500;
 
@@ -35,7 +36,7 @@ final class Joining implements AutoCloseable {
   Joining(NodeTls tls, MonotonicClock clock) {
     this.clients =
         new InternalClients<>(
-            new ConfigNodeService.Client.Factory(), tls, CALL_MS_MAX, CALL_MS_MAX);
+            new ConfigNodeService.Client.Factory(), tls, CONNECT_MS_MAX, CALL_MS_MAX);
     this.clock = clock;
   }
 

@@ -2,6 +2,7 @@ package io.sluice.confignode;
 
 import io.sluice.common.config.HostPort;
 import io.sluice.common.thread.Backoff;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
 import io.sluice.confignode.raft.MetadataGroup;
@@ -62,12 +63,23 @@ final class NodeAddresses {
     boolean toTell = restarted;
     leaderSeenAtMs = clock.nowMs();
     Backoff backoff = Backoff.endless(LOOK_MS);
+    // Telling the leader can wait for seconds at each outdated address.
+    Lane search = Lane.serial("confignode-search");
+    search.repeat(0, LOOK_MS, this::searchIfLeaderless);
     try (Joining joining = new Joining(options.tls(), clock)) {
       while (!closed.getAsBoolean()) {
         toTell = toTell && !told(joining);
         look(joining);
         backoff.pause();
       }
+    } finally {
+      search.shutdownNow();
+    }
+  }
+
+  private void searchIfLeaderless() {
+    if (group.members().leaderNodeId().isEmpty()) {
+      group.moved().search(self, options.seeds());
     }
   }
 
@@ -86,7 +98,9 @@ final class NodeAddresses {
   private boolean told(Joining joining) throws RegistrationRefusedException, InterruptedException {
     Set<HostPort> nodes = new LinkedHashSet<>();
     nodes.add(self.internal());
-    group.image().nodes().configNodes().values().forEach(node -> nodes.add(node.internal()));
+    for (int id : group.image().nodes().configNodes().keySet()) {
+      group.moved().find(id).ifPresent(node -> nodes.add(node.internal()));
+    }
     nodes.addAll(options.seeds());
     try {
       joining.register(

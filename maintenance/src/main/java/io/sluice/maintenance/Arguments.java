@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The options of a command, each given as {@code --name value} or {@code --name=value}. */
 final class Arguments {
@@ -21,6 +23,7 @@ final class Arguments {
           "--accept-loss",
           "--unpin",
           "--closed",
+          "--standalone",
           "--accept-damage",
           "--quick");
 
@@ -70,6 +73,11 @@ final class Arguments {
       throw new UsageException(name + " is required");
     }
     return values.get(name);
+  }
+
+  /** Returns the comma-separated items of an option, or none if it is absent. */
+  Stream<String> list(String name) {
+    return Stream.ofNullable(values.get(name)).flatMap(Pattern.compile(",")::splitAsStream);
   }
 
   /** Returns a directory or a bucket. */

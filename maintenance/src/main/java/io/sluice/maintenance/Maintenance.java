@@ -3,7 +3,9 @@ package io.sluice.maintenance;
 import io.sluice.common.backup.BackupJobs;
 import io.sluice.common.config.BackupParameters;
 import io.sluice.common.file.FileTrouble;
+import io.sluice.common.rpc.BackupJob;
 import io.sluice.common.rpc.BackupPart;
+import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
 import io.sluice.maintenance.Arguments.UsageException;
 import io.sluice.maintenance.backup.Backup;
@@ -13,6 +15,7 @@ import io.sluice.maintenance.home.NodeHome;
 import io.sluice.maintenance.identity.NewIdentity;
 import io.sluice.maintenance.model.InsertedHistory;
 import io.sluice.maintenance.objects.ObjectStore;
+import io.sluice.maintenance.objects.PatientStore;
 import io.sluice.maintenance.repository.BackupKey;
 import io.sluice.maintenance.repository.Repository;
 import io.sluice.maintenance.repository.RepositoryReader;
@@ -24,10 +27,11 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -39,6 +43,12 @@ public record Maintenance(
     Path installation, Map<String, String> environment, PrintStream out, PrintStream err) {
   private static final int EXIT_FAILED = 1;
   private static final int EXIT_USAGE = 2;
+
+  /** How long the commands wait for a store that has stopped answering. */
+  private static final Duration RESTORE_PATIENCE = Duration.ofDays(1);
+
+  private static final Duration CHECK_PATIENCE = Duration.ofMinutes(10);
+  private static final long STORE_PAUSE_MS_MAX = 4_000;
 
   /** Takes the installation directory, the command and its options. */
   public static void main(String[] arguments) {
@@ -64,7 +74,17 @@ public record Maintenance(
                     "--accept-loss",
                     "--unpin"));
         case "backup-job" ->
-            backupJob(new Arguments(words, "--home", "--conf", "--part", "--history", "--attempt"));
+            backupJob(
+                new Arguments(
+                    words,
+                    "--home",
+                    "--conf",
+                    "--part",
+                    "--history",
+                    "--attempt",
+                    "--previous-number",
+                    "--previous-ms",
+                    "--omitted"));
         case "check-backup" -> check(new Arguments(words, "--from", "--key-file", "--quick"));
         case "restore" ->
             restore(
@@ -78,6 +98,7 @@ public record Maintenance(
                     "--previous",
                     "--key-file",
                     "--closed",
+                    "--standalone",
                     "--accept-damage"));
         case "checksums" ->
             RegionChecksums.run(node(new Arguments(words, "--home", "--conf")), out);
@@ -130,12 +151,15 @@ public record Maintenance(
 
   private void backupJob(Arguments arguments) throws UsageException, IOException {
     BackupJobs.endWithNode();
-    target(arguments)
-        .runJob(
-            node(arguments),
-            BackupPart.valueOf(arguments.required("--part")),
-            UUID.fromString(arguments.required("--history")),
-            Long.parseLong(arguments.required("--attempt")));
+    var job =
+        new BackupJob(
+            arguments.required("--history"),
+            Long.parseLong(arguments.required("--attempt")),
+            BackupPart.valueOf(arguments.required("--part")));
+    job.setOmitted(arguments.list("--omitted").map(Integer::valueOf).collect(Collectors.toSet()));
+    job.setPreviousNumber(arguments.number("--previous-number", 0).orElse(0));
+    arguments.list("--previous-ms").map(Long::valueOf).forEach(job::setPreviousMs);
+    target(arguments).runJob(node(arguments), job);
   }
 
   private void insertHistory(Arguments arguments) throws UsageException, IOException {
@@ -145,7 +169,7 @@ public record Maintenance(
   }
 
   private void check(Arguments arguments) throws UsageException, IOException {
-    try (BackupSource source = source(arguments, key(arguments))) {
+    try (BackupSource source = source(arguments, key(arguments), CHECK_PATIENCE)) {
       BackupCheck.run(source, arguments.has("--quick"), out);
     }
   }
@@ -160,10 +184,11 @@ public record Maintenance(
             arguments.number("--node", 0),
             arguments.path("--previous"),
             key(arguments),
+            arguments.has("--standalone"),
             arguments.has("--closed"),
             arguments.has("--accept-damage"),
             environment);
-    try (BackupSource source = source(arguments, request.key())) {
+    try (BackupSource source = source(arguments, request.key(), RESTORE_PATIENCE)) {
       Restore.run(source, request, out);
     }
   }
@@ -184,12 +209,19 @@ public record Maintenance(
                             "these backups are encrypted, so --key-file FILE is required"))));
   }
 
-  private static BackupSource source(Arguments arguments, Optional<BackupKey> key)
+  private BackupSource source(Arguments arguments, Optional<BackupKey> key, Duration patience)
       throws UsageException, IOException {
-    return key.isEmpty()
-        ? BackupDirectory.forReading(arguments.path("--from").orElseThrow())
-        : new RepositoryReader(
-            new Repository(ObjectStore.open(arguments.location("--from"), Path.of("")), key.get()));
+    if (key.isEmpty()) {
+      return BackupDirectory.forReading(arguments.path("--from").orElseThrow());
+    }
+    var store =
+        new PatientStore(
+            ObjectStore.open(arguments.location("--from"), Path.of("")),
+            patience,
+            STORE_PAUSE_MS_MAX,
+            MonotonicClock.SYSTEM,
+            warning -> out.println("WARNING: " + warning));
+    return new RepositoryReader(new Repository(store, key.get()));
   }
 
   private TargetCommands target(Arguments arguments) throws IOException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.common.file.ChecksummedText;
+import io.sluice.common.file.DurableFiles;
 import io.sluice.common.node.UnfinishedCommand;
 import io.sluice.confignode.ConfigNode;
 import io.sluice.confignode.ConfigNodeOptions;
@@ -21,11 +22,13 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -97,7 +100,12 @@ class MaintenanceTest {
     backUp();
     assertThat(backUp()).contains("Backup 2 is complete", "copied 0.");
     addJar("second.jar");
-    assertThat(backUp()).contains("copied 1,000.");
+    long before = DurableFiles.bytesBelow(backups.resolve("chunks"));
+    String output = backUp();
+    long added = DurableFiles.bytesBelow(backups.resolve("chunks")) - before;
+    // The new file, and the parity of its stripe.
+    assertThat(added).isBetween(2_001L, 1_000L + 4_097);
+    assertThat(output).contains(String.format(Locale.ROOT, "copied %,d.", added));
   }
 
   @Test
@@ -116,27 +124,45 @@ class MaintenanceTest {
   }
 
   @Test
-  void everyTruncatedAlteredOrMissingFileIsNamedAndNothingIsRestored() throws IOException {
+  void anyOneDamagedFileIsNamedAndCostsNothing() throws IOException {
     backUp();
+    restore();
+    Map<Path, String> whole = contents(restored);
     List<Path> parts = new ArrayList<>(files(backups.resolve("chunks")));
-    parts.add(backups.resolve("backup-1"));
-
+    parts.addAll(List.of(backups.resolve("backup-1"), backups.resolve("backup-1.copy")));
     for (Path file : parts) {
       byte[] intact = Files.readAllBytes(file);
       byte[] altered = intact.clone();
       altered[intact.length / 2] ^= 1;
-      for (byte[] damaged : List.of(Arrays.copyOf(intact, intact.length / 2), altered)) {
-        Files.write(file, damaged);
-        assertFailure(restore(), "The backup is damaged", file.toString(), "altered");
-        assertFailure(run("check-backup", "--from", backups), file.toString());
-      }
-      Files.delete(file);
-      assertThat(restore()).containsAnyOf(file + ", which", "no complete backup");
+      Files.write(file, parts.indexOf(file) % 2 == 0 ? altered : new byte[intact.length / 2]);
+      DurableFiles.deleteTree(restored);
+
+      assertThat(restore()).contains("Restored");
+      assertThat(contents(restored)).isEqualTo(whole);
+      assertFailure(run("check-backup", "--from", backups), file.toString(), "but complete");
       Files.write(file, intact);
     }
-
-    assertThat(restored).doesNotExist();
     assertThat(run("check-backup", "--from", backups)).startsWith("Backup 1: intact");
+  }
+
+  @Test
+  void furtherDamageMustBeAcceptedAndTheNodeThenStarts() throws Exception {
+    backUp();
+    String metadata =
+        Files.readAllLines(backups.resolve("backup-1")).stream()
+            .filter(line -> line.matches("file \\S*/(log_|snapshot\\.)[^. ]* .*"))
+            .collect(Collectors.joining());
+    for (Path chunk : files(backups.resolve("chunks"))) {
+      if (!metadata.contains(chunk.getFileName().toString())) {
+        Files.delete(chunk);
+      }
+    }
+
+    assertFailure(restore(), "The backup is damaged", "is missing", "--accept-damage");
+    assertThat(restored).doesNotExist();
+
+    assertThat(restore("--accept-damage")).contains("first.jar", "raft-meta.conf", "Restored");
+    assertThat(startConfigNode(restored)).isEqualTo(clusterId);
   }
 
   @Test
@@ -198,6 +224,8 @@ class MaintenanceTest {
     Path index = backups.resolve("backup-1");
     String text = ChecksummedText.open(Files.readString(index)).orElseThrow();
     Files.write(index, ChecksummedText.seal(text.replace("/first.jar", "/../../../first.jar")));
+
+    Files.delete(backups.resolve("backup-1.copy"));
 
     assertFailure(restore(), "invalid file name");
   }
@@ -336,5 +364,13 @@ class MaintenanceTest {
     try (Stream<Path> paths = Files.walk(directory)) {
       return paths.filter(Files::isRegularFile).sorted().toList();
     }
+  }
+
+  private static Map<Path, String> contents(Path directory) throws IOException {
+    Map<Path, String> contents = new TreeMap<>();
+    for (Path file : files(directory)) {
+      contents.put(file, Files.readString(file, StandardCharsets.ISO_8859_1));
+    }
+    return contents;
   }
 }

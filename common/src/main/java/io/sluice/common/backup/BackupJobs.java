@@ -21,6 +21,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -129,7 +130,18 @@ public final class BackupJobs {
             "--conf=" + System.getProperty("sluice.conf"),
             "--part=" + job.getPart(),
             "--history=" + job.getHistory(),
-            "--attempt=" + job.getAttempt());
+            "--attempt=" + job.getAttempt(),
+            "--previous-number=" + job.getPreviousNumber(),
+            "--previous-ms=" + job.getPreviousMs());
+    if (job.getOmittedSize() > 0) {
+      command
+          .command()
+          .add(
+              "--omitted="
+                  + job.getOmitted().stream()
+                      .map(String::valueOf)
+                      .collect(Collectors.joining(",")));
+    }
     Map<String, String> environment = command.environment();
     Map<String, String> running = settings.get();
     // The files may have been edited since the node has loaded them.

@@ -34,6 +34,11 @@ public record HostPort(String host, int port) {
     return new HostPort(host, port);
   }
 
+  /** Returns an address that no machine has, for a node that has left this one. */
+  public HostPort withUnknownHost() {
+    return new HostPort("unknown.invalid", port);
+  }
+
   static List<HostPort> parseList(String text) {
     List<HostPort> all = new ArrayList<>();
     for (String part : text.split(",")) {

@@ -64,6 +64,7 @@ public enum Feature {
   WATCHED_DEVICES(6, "watched devices, working hours and the history of problems"),
   WAITING_SERIES(6, "series that wait for room at the receiver"),
   SETTING_VERSIONS(6, "versions of the settings of senders"),
+  QUORUM_BACKUPS(6, "backups while a node is down"),
   REMOTE_OPERATIONS(
       6, "starting, releasing and recomputing at senders, their sampling and their usage");
 

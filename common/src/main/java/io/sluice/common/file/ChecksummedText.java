@@ -52,9 +52,9 @@ public final class ChecksummedText {
       out.write(bytes);
     }
 
-    /** Writes the checksum line, and flushes the stream. */
+    /** Writes the checksum of all earlier lines, and flushes the stream. */
     public void seal() throws IOException {
-      out.write(checksumLine(crc).getBytes(StandardCharsets.UTF_8));
+      line(checksumLine(crc).strip());
       out.flush();
     }
   }

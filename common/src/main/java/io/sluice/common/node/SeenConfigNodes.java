@@ -76,4 +76,12 @@ public final class SeenConfigNodes {
       LOG.warn("the cluster's ConfigNodes cannot be written to {}: {}", file, e.toString());
     }
   }
+
+  /** Deletes the list durably. */
+  public synchronized void forget() throws IOException {
+    nodes = List.of();
+    if (Files.deleteIfExists(file)) {
+      DurableFiles.syncFolder(file.getParent());
+    }
+  }
 }

@@ -6,8 +6,11 @@ import io.sluice.common.rpc.BackupJobResp;
 import io.sluice.common.rpc.BackupPart;
 import io.sluice.common.rpc.ConfigNodeService;
 import io.sluice.common.rpc.Endpoint;
-import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
+import io.sluice.common.sync.BackupRounds;
+import io.sluice.common.thread.Backoff;
+import io.sluice.common.time.MonotonicClock;
+import io.sluice.confignode.core.backup.BackupQuorum;
 import io.sluice.confignode.core.metadata.BackupsImage;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
@@ -15,96 +18,160 @@ import io.sluice.confignode.core.metadata.DataNodeMember;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import org.apache.thrift.TException;
 
 /**
  * One attempt at a backup: it announces the round, and has all DataNodes copied and then all
- * ConfigNodes, one after the other.
+ * ConfigNodes, one after the other. It omits the nodes that {@link BackupQuorum} can do without.
  */
 final class BackupAttempt {
   /** A busy node may miss a call, which must not end a copy that has taken hours. */
   private static final int SILENT_CALLS_MAX = 3;
 
+  /** Allows for a confirmation that is still on its way to a DataNode. */
+  private static final long MARGIN_MS = 5_000;
+
+  private static final long POLL_MS = 500;
+
   private final ClusterImage image;
+  private final int leader;
   private final UUID access;
   private final long startedAtMs;
+  private final long attempt = new SecureRandom().nextLong();
   private final Deque<Copy> copies = new ArrayDeque<>();
   private final Set<String> damage = new LinkedHashSet<>();
+  private final Set<Integer> omitted = new TreeSet<>();
+  private final List<String> silent = new ArrayList<>();
+  private final List<String> failures = new ArrayList<>();
+
+  /** Ends when the DataNodes that have missed the round no longer report the previous one. */
+  private final Backoff announcement;
+
   private long uploadedBytes;
   private int silentCalls;
   private boolean corrupt;
 
+  /** How the leader reaches the nodes. */
+  record Nodes(
+      int leader,
+      CatalogBroadcast broadcast,
+      DataNodeCalls dataNodes,
+      InternalClients<ConfigNodeService.Client> configNodes) {}
+
   private interface Call {
-    BackupJobResp run() throws TException;
+    BackupJobResp run(BackupJob job) throws TException;
   }
 
-  private record Copy(String node, Call call) {}
+  private record Copy(int id, String node, BackupPart part, Call call) {}
 
-  /** Announces the round that {@code image} has begun to every DataNode, or fails. */
+  /** Announces the round that {@code image} has begun, or fails if too few nodes answer. */
   BackupAttempt(
-      ClusterImage image,
-      UUID access,
-      long startedAtMs,
-      DataNodeCalls dataNodes,
-      InternalClients<ConfigNodeService.Client> configNodes)
+      ClusterImage image, UUID access, long startedAtMs, Nodes nodes, MonotonicClock clock)
       throws IOException {
     this.image = image;
+    this.leader = nodes.leader;
     this.access = access;
     this.startedAtMs = startedAtMs;
-    String history = image.backups().history(image.identity().orElseThrow().clusterId()).toString();
-    long attempt = new SecureRandom().nextLong();
+    boolean uninformed = addDataNodes(nodes);
+    announcement =
+        Backoff.within(clock, uninformed ? BackupRounds.CONFIRMED_MS_MAX + MARGIN_MS : 0, POLL_MS);
+    addConfigNodes(nodes);
+  }
+
+  /** Returns whether a DataNode may be running without knowing the round. */
+  private boolean addDataNodes(Nodes nodes) throws IOException {
     // One process then suffices for a standalone node.
     boolean pair = image.nodes().dataNodes().size() == 1 && image.nodes().configNodes().size() == 1;
-    var ofData = new BackupJob(history, attempt, pair ? BackupPart.HOME : BackupPart.DATA_NODE);
+    boolean uninformed = false;
     for (DataNodeMember node : image.nodes().dataNodes().values()) {
-      String name = "DataNode " + node.id();
-      try {
-        check(name, dataNodes.operate(node, client -> client.takeCatalog(image.catalogVersion())));
-      } catch (TException e) {
-        throw silence(name, e);
-      }
-      copies.add(
-          new Copy(name, () -> dataNodes.operate(node, client -> client.runBackupJob(ofData))));
-    }
-    var ofMetadata = new BackupJob(history, attempt, BackupPart.CONFIG_NODE);
-    for (ConfigNodeMember node : image.nodes().configNodes().values()) {
-      String name = "ConfigNode " + node.id();
-      var at = new Endpoint(node.internal().host(), node.internal().port());
-      // Without this node, copying the others would only fill the target.
-      try {
-        configNodes.callFresh(at, ConfigNodeService.Client::runningSettings);
-      } catch (TException e) {
-        throw silence(name, e);
-      }
-      copies.add(
+      var copy =
           new Copy(
-              name, () -> configNodes.callFresh(at, client -> client.runBackupJob(ofMetadata))));
+              node.id(),
+              "DataNode " + node.id(),
+              pair ? BackupPart.HOME : BackupPart.DATA_NODE,
+              job -> nodes.dataNodes.operate(node, client -> client.runBackupJob(job)));
+      CatalogDelivery.Outcome outcome = nodes.broadcast.tell(node, image);
+      if (outcome == CatalogDelivery.Outcome.DELIVERED) {
+        copies.add(copy);
+      } else {
+        omitSilent(copy);
+        uninformed |= outcome != CatalogDelivery.Outcome.REFUSED;
+      }
+    }
+    return uninformed;
+  }
+
+  /** The leader comes last, because the last copy completes the backup. */
+  private void addConfigNodes(Nodes nodes) throws IOException {
+    for (ConfigNodeMember node :
+        image.nodes().configNodes().values().stream()
+            .sorted(Comparator.comparing(each -> each.id() == leader))
+            .toList()) {
+      var at = new Endpoint(node.internal().host(), node.internal().port());
+      var copy =
+          new Copy(
+              node.id(),
+              "ConfigNode " + node.id(),
+              BackupPart.CONFIG_NODE,
+              job -> nodes.configNodes.callFresh(at, client -> client.runBackupJob(job)));
+      try {
+        nodes.configNodes.callFresh(at, ConfigNodeService.Client::runningSettings);
+        copies.add(copy);
+      } catch (TException e) {
+        omitSilent(copy);
+      }
     }
   }
 
-  /** Returns the node that is being copied. */
-  String node() {
-    return copies.element().node();
+  /** Says what the attempt is doing. */
+  String activity() {
+    return announcement.expired()
+        ? "Copying " + copies.element().node()
+        : "Waiting for " + String.join(" and ", silent);
+  }
+
+  /** Returns the nodes that the backup lacks because they did not answer. */
+  List<String> silentNodes() {
+    return silent;
+  }
+
+  /** Returns why the backup lacks the other omitted nodes. */
+  List<String> failures() {
+    return failures;
   }
 
   /** Waits briefly for the present copy, and returns the backup if it is complete. */
-  Optional<BackupsImage.Completed> advance() throws IOException {
+  Optional<BackupsImage.Completed> advance() throws IOException, InterruptedException {
+    if (!announcement.expired()) {
+      announcement.pause();
+      return Optional.empty();
+    }
+    Copy copy = copies.element();
     BackupJobResp answer;
     try {
-      answer = copies.element().call().run();
+      answer = copy.call().run(job(copy.part()));
       silentCalls = 0;
     } catch (TException e) {
       if (++silentCalls == SILENT_CALLS_MAX) {
-        throw silence(node(), e);
+        omitSilent(copy);
+        next();
       }
       return Optional.empty();
     }
-    check(node(), answer.getStatus());
+    if (answer.getStatus().getCode() != StatusCode.SUCCESS) {
+      omitFailed(copy, answer.getStatus().getMessage());
+      next();
+      return Optional.empty();
+    }
     if (!answer.isSetNumber()) {
       return Optional.empty();
     }
@@ -116,7 +183,7 @@ final class BackupAttempt {
       corrupt = true;
       damage.add(
           "%d of the files of %s are corrupt, so the edges keep their points. Run SCRUB REGIONS"
-              .formatted(answer.getCorruptFiles(), node()));
+              .formatted(answer.getCorruptFiles(), copy.node()));
     }
     if (answer.getNumber() > 0) {
       return Optional.of(
@@ -130,24 +197,51 @@ final class BackupAttempt {
               uploadedBytes,
               String.join("; ", damage)));
     }
+    next();
+    return Optional.empty();
+  }
+
+  private BackupJob job(BackupPart part) {
+    UUID history = image.backups().history(image.identity().orElseThrow().clusterId());
+    var job = new BackupJob(history.toString(), attempt, part).setOmitted(Set.copyOf(omitted));
+    return image
+        .backups()
+        .last()
+        .map(last -> job.setPreviousNumber(last.number()).setPreviousMs(last.startedAtMs()))
+        .orElse(job);
+  }
+
+  private void next() throws IOException {
+    silentCalls = 0;
     copies.remove();
     if (copies.isEmpty()) {
       throw new IOException(
           "A node has joined during the backup, or the nodes do not share one backup_target.");
     }
-    return Optional.empty();
   }
 
-  private static void check(String node, Status status) throws IOException {
-    if (status.getCode() != StatusCode.SUCCESS) {
-      throw new IOException(node + ": " + status.getMessage());
+  private void omitSilent(Copy copy) throws IOException {
+    silent.add(copy.node());
+    Optional<String> obstacle = omit(copy);
+    if (obstacle.isPresent()) {
+      throw new IOException(
+          "%s does not answer, and %s. Start it, or see docs/operate/recovery.md."
+              .formatted(copy.node(), obstacle.get()));
     }
   }
 
-  private static IOException silence(String node, TException e) {
-    return new IOException(
-        node
-            + " does not answer, and a backup needs every node. Start it, or remove it from the cluster.",
-        e);
+  /** Most failures pass, so only a repeated attempt omits the node. */
+  private void omitFailed(Copy copy, String reason) throws IOException {
+    failures.add(copy.node() + ": " + reason);
+    if (image.backups().failure().isEmpty() || omit(copy).isPresent()) {
+      throw new IOException(failures.get(0));
+    }
+  }
+
+  private Optional<String> omit(Copy copy) {
+    omitted.add(copy.id());
+    return copy.id() == leader
+        ? Optional.of("it is the leader")
+        : BackupQuorum.obstacle(image, omitted);
   }
 }

@@ -68,7 +68,8 @@ final class CatalogBroadcast {
         .toList();
   }
 
-  private Outcome tell(DataNodeMember node, ClusterImage now) {
+  /** Tells one DataNode, and waits for its answer. */
+  Outcome tell(DataNodeMember node, ClusterImage now) {
     try {
       Status answer = calls.operate(node, client -> client.takeCatalog(now.catalogVersion()));
       Optional<CallFailure> failure = CallFailure.of(node, answer);

@@ -14,6 +14,8 @@ import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
 import io.sluice.confignode.core.metadata.DataNodeMember;
 import io.sluice.confignode.thrift.ImageConverter;
+import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.apache.thrift.TException;
@@ -59,13 +61,9 @@ public final class DuplicateNodeCheck implements AutoCloseable {
     if (known == null || known.internal().equals(claimed.internal())) {
       return;
     }
-    HeartbeatReq question = ImageConverter.heartbeat(now, wallClock.nowMs());
-    HeartbeatResp answer;
-    try {
-      answer = dataNodes.probe(known, client -> client.heartbeat(question));
-    } catch (TException e) {
+    HeartbeatResp answer = heartbeat(known).orElse(null);
+    if (answer == null) {
       LOG.info("DataNode {} moves from {} to {}", known.id(), known.internal(), claimed.internal());
-      LOG.debug("how it did not answer there", e);
       health.forget(known.id());
       return;
     }
@@ -73,14 +71,39 @@ public final class DuplicateNodeCheck implements AutoCloseable {
         answer.isSetProcessId()
             && processId.isPresent()
             && answer.getProcessId() == processId.getAsLong();
-    boolean itsId =
-        answer.getStatus().getCode() == StatusCode.SUCCESS && answer.getNodeId() == claimed.id();
-    if (itsId && !same) {
+    if (isOf(answer, claimed.id()) && !same) {
       throw duplicate("DataNode", claimed.id(), known.internal(), claimed.internal());
     }
   }
 
-  /** The same for a ConfigNode. */
+  /**
+   * Returns the other DataNodes that are recorded at the addresses to which a member has moved, but
+   * do not answer. Restored nodes can exchange their addresses.
+   */
+  public List<DataNodeMember> displacedBy(DataNodeMember claimed) {
+    ClusterImage now = image.get();
+    return now.nodes().dataNodes().values().stream()
+        .filter(other -> now.nodes().dataNodes().containsKey(claimed.id()))
+        .filter(other -> other.id() != claimed.id() && claimed.sharesAddressWith(other))
+        .filter(other -> heartbeat(other).filter(answer -> isOf(answer, other.id())).isEmpty())
+        .toList();
+  }
+
+  private Optional<HeartbeatResp> heartbeat(DataNodeMember node) {
+    HeartbeatReq question = ImageConverter.heartbeat(image.get(), wallClock.nowMs());
+    try {
+      return Optional.of(dataNodes.probe(node, client -> client.heartbeat(question)));
+    } catch (TException e) {
+      LOG.debug("DataNode {} does not answer at {}", node.id(), node.internal(), e);
+      return Optional.empty();
+    }
+  }
+
+  private static boolean isOf(HeartbeatResp answer, int node) {
+    return answer.getStatus().getCode() == StatusCode.SUCCESS && answer.getNodeId() == node;
+  }
+
+  /** Like the check of a DataNode. */
   public void check(ConfigNodeMember claimed, OptionalLong processId) throws StatusException {
     ConfigNodeMember known = image.get().nodes().configNodes().get(claimed.id());
     if (known == null || known.internal().equals(claimed.internal())) {

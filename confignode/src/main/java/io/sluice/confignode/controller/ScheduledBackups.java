@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.thrift.TException;
 import org.slf4j.Logger;
@@ -42,7 +43,7 @@ public final class ScheduledBackups implements AutoCloseable {
 
   private final LeaderContext context;
   private final Supplier<Map<String, String>> settings;
-  private final InternalClients<ConfigNodeService.Client> configNodes;
+  private final BackupAttempt.Nodes nodes;
   private final MonotonicClock clock;
   private final WallClock wallClock;
   private final BackupSchedule schedule = new BackupSchedule();
@@ -50,21 +51,29 @@ public final class ScheduledBackups implements AutoCloseable {
   /** What a due backup does or waits for. */
   private volatile Optional<String> activity = Optional.empty();
 
+  /** Which nodes the last backup lacks, and the failures among the reasons. */
+  private volatile String omission = "";
+
+  private volatile String omittedFailures = "";
+
   private volatile boolean closed;
 
   ScheduledBackups(
       LeaderContext context,
+      int leader,
+      CatalogBroadcast broadcast,
       LeaderTasks.Options options,
       MonotonicClock clock,
       WallClock wallClock) {
     this.context = context;
     this.settings = options.settings();
-    this.configNodes =
+    var configNodes =
         new InternalClients<>(
             new ConfigNodeService.Client.Factory(),
             options.tls(),
             options.callTimeoutMs(),
             options.callTimeoutMs());
+    this.nodes = new BackupAttempt.Nodes(leader, broadcast, context.calls(), configNodes);
     this.clock = clock;
     this.wallClock = wallClock;
   }
@@ -138,19 +147,31 @@ public final class ScheduledBackups implements AutoCloseable {
       throws StatusException, NotLeadingException, InterruptedException {
     schedule.begun();
     try {
-      var attempt =
-          new BackupAttempt(
-              context.image(), access, wallClock.nowMs(), context.calls(), configNodes);
+      var attempt = new BackupAttempt(context.image(), access, wallClock.nowMs(), nodes, clock);
       while (!closed && target().equals(target)) {
-        activity = Optional.of("Copying " + attempt.node());
+        activity = Optional.of(attempt.activity());
         Optional<BackupsImage.Completed> backup = attempt.advance();
         if (backup.isPresent()) {
+          noteOmissions(attempt);
           completed(backup.get());
           return;
         }
       }
     } catch (IOException e) {
       failed(FileTrouble.textOf(e));
+    }
+  }
+
+  private void noteOmissions(BackupAttempt attempt) {
+    omittedFailures = String.join(" ", attempt.failures());
+    String reasons =
+        Stream.concat(
+                attempt.silentNodes().stream().map(node -> node + " did not answer."),
+                attempt.failures().stream())
+            .collect(Collectors.joining(" "));
+    omission = reasons.isEmpty() ? "" : "The backup has all data, but not all replicas. " + reasons;
+    if (!omission.isEmpty()) {
+      LOG.warn(omission);
     }
   }
 
@@ -217,7 +238,7 @@ public final class ScheduledBackups implements AutoCloseable {
     }
     return doing.isPresent() || backups.last().isEmpty()
         ? row.setState("RUNNING").setMessage(doing.orElse("Starting"))
-        : row.setState("OK").setMessage(backups.last().get().damage());
+        : row.setState("OK").setMessage((omission + " " + backups.last().get().damage()).strip());
   }
 
   List<Finding> findings() {
@@ -228,7 +249,11 @@ public final class ScheduledBackups implements AutoCloseable {
     long overdueMs = BackupSchedule.overdueMs(intervalMs());
     boolean overdue = wallClock.nowMs() - backups.unprotectedSinceMs() > overdueMs;
     return Stream.of(
-            new Finding(ProblemCode.BACKUP_FAILED, backups.failure()),
+            new Finding(
+                ProblemCode.BACKUP_FAILED,
+                backups.failure().isEmpty() && !omittedFailures.isEmpty()
+                    ? omission
+                    : backups.failure()),
             new Finding(
                 ProblemCode.BACKUP_DAMAGED,
                 backups.last().map(BackupsImage.Completed::damage).orElse("")),
@@ -259,6 +284,6 @@ public final class ScheduledBackups implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
-    configNodes.close();
+    nodes.configNodes().close();
   }
 }

@@ -13,6 +13,7 @@ import io.sluice.common.raft.log.VoteAndMembers;
 import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.confignode.core.metadata.ClusterImage;
+import io.sluice.confignode.core.metadata.ConfigNodeMember;
 import io.sluice.confignode.format.Proposal;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,6 +54,7 @@ public final class MetadataGroup implements AutoCloseable {
   private final Lane supervision = Lane.serial("metadata-supervisor");
   private final MetadataMembers members;
   private final MetadataPeers peers;
+  private final MovedPeers moved;
   private final MetadataProposals proposals;
   private volatile Member member;
   private volatile long leadingTerm = NOT_LEADING;
@@ -90,10 +92,11 @@ public final class MetadataGroup implements AutoCloseable {
             .build();
     this.proposals = new MetadataProposals(this::server, groupId, self.getId());
     this.members = new MetadataMembers(this::server, groupId, self.getId(), proposals);
+    this.moved = new MovedPeers(groupUuid, this::image, options.tls());
     this.transport = new RaftTransport(this::address, options.tls());
 
     this.member = newMember();
-    this.peers = new MetadataPeers(groupUuid, nodeId, this::image, options.tls());
+    this.peers = new MetadataPeers(groupUuid, nodeId, this::image, moved, options.tls());
   }
 
   /** Whether {@code folder} has a log segment or a snapshot of the group. */
@@ -105,12 +108,9 @@ public final class MetadataGroup implements AutoCloseable {
 
   /** Where the facts say that a member is; they are of the disk's state while it starts. */
   private Optional<HostPort> address(RaftPeerId peer) {
-    Member running = member;
-    return running == null
+    return member == null
         ? Optional.empty()
-        : Optional.ofNullable(
-                running.machine().image().nodes().configNodes().get(MetadataMembers.nodeId(peer)))
-            .map(node -> node.raft());
+        : moved.find(MetadataMembers.nodeId(peer)).map(ConfigNodeMember::raft);
   }
 
   private Member newMember() throws IOException {
@@ -236,6 +236,10 @@ public final class MetadataGroup implements AutoCloseable {
     return members;
   }
 
+  public MovedPeers moved() {
+    return moved;
+  }
+
   public MetadataPeers peers() {
     return peers;
   }
@@ -318,6 +322,7 @@ public final class MetadataGroup implements AutoCloseable {
       closeMember();
     } finally {
       peers.close();
+      moved.close();
       transport.close();
     }
   }

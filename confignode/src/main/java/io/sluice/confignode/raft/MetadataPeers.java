@@ -24,9 +24,12 @@ public final class MetadataPeers implements AutoCloseable {
   private final int self;
   private final Supplier<ClusterImage> image;
   private final CallBacks<ConfigNodeService.Client> callBacks;
+  private final MovedPeers moved;
   private final InboundWatch watch = new InboundWatch(this::ask);
 
-  MetadataPeers(UUID clusterId, int self, Supplier<ClusterImage> image, NodeTls tls) {
+  MetadataPeers(
+      UUID clusterId, int self, Supplier<ClusterImage> image, MovedPeers moved, NodeTls tls) {
+    this.moved = moved;
     this.clusterId = clusterId.toString();
     this.self = self;
     this.image = image;
@@ -49,7 +52,8 @@ public final class MetadataPeers implements AutoCloseable {
   }
 
   private Optional<Endpoint> addressOf(int node) {
-    return Optional.ofNullable(image.get().nodes().configNodes().get(node))
+    return moved
+        .find(node)
         .map(member -> new Endpoint(member.internal().host(), member.internal().port()));
   }
 

@@ -3,7 +3,10 @@ package io.sluice.confignode.raft;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.raft.log.LiveLog.Position;
 import io.sluice.common.raft.log.LogEntries;
+import io.sluice.common.raft.log.LogRecovery;
+import io.sluice.common.raft.log.VoteAndMembers;
 import io.sluice.confignode.core.metadata.ClusterImage;
+import io.sluice.confignode.core.metadata.ConfigNodeMember;
 import io.sluice.confignode.format.Proposal;
 import io.sluice.confignode.format.SnapshotBytes;
 import java.io.IOException;
@@ -15,6 +18,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.storage.RaftStorageDirectory;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.util.MD5FileUtil;
@@ -81,6 +86,25 @@ public final class StoredMetadata {
   /** Returns the metadata as of the end of the log. */
   public ClusterImage image() {
     return image;
+  }
+
+  /**
+   * Replaces the log with a snapshot of this metadata, and makes its ConfigNodes the members. All
+   * of them must start from the same position.
+   */
+  public void restartWith(ClusterImage changed) throws IOException {
+    replace(changed);
+    LogRecovery.dropAll(groupFolder);
+    var members = RaftConfigurationProto.newBuilder();
+    for (ConfigNodeMember node : changed.nodes().configNodes().values()) {
+      members.addPeers(
+          RaftPeer.newBuilder()
+              .setId(MetadataMembers.peerId(node.id()))
+              .setAddress(node.raft().toString())
+              .build()
+              .getRaftPeerProto());
+    }
+    new VoteAndMembers(groupFolder).keepMembers(position.term(), position.index(), members.build());
   }
 
   /**

@@ -12,7 +12,9 @@ import io.sluice.common.rpc.ContinuousQueryInfo;
 import io.sluice.common.rpc.CreateDatabaseReq;
 import io.sluice.common.rpc.CreatePipeReq;
 import io.sluice.common.rpc.CreatePipeSinkReq;
+import io.sluice.common.rpc.Endpoint;
 import io.sluice.common.rpc.IdentityResp;
+import io.sluice.common.rpc.LocateResp;
 import io.sluice.common.rpc.PipeDetailsResp;
 import io.sluice.common.rpc.PipeSelectionInfo;
 import io.sluice.common.rpc.PipeSinkChange;
@@ -49,6 +51,7 @@ import io.sluice.confignode.core.command.PipeSinkCommand;
 import io.sluice.confignode.core.command.RevokeSender;
 import io.sluice.confignode.core.command.SetSpaceQuota;
 import io.sluice.confignode.core.command.TemplateCommand;
+import io.sluice.confignode.core.metadata.ConfigNodeMember;
 import io.sluice.confignode.core.metadata.Database;
 import io.sluice.confignode.core.metadata.SinkOptions;
 import io.sluice.confignode.raft.MetadataGroup;
@@ -79,7 +82,7 @@ public final class ConfigNodeHandler extends PlacementCalls {
    *
    * @param processId drawn when it started
    */
-  public record Self(int nodeId, long processId) {}
+  public record Self(ConfigNodeMember node, long processId) {}
 
   private final Self self;
   private final MetadataGroup group;
@@ -114,9 +117,14 @@ public final class ConfigNodeHandler extends PlacementCalls {
   @Override
   public IdentityResp identify() {
     return new IdentityResp(
-            success(), ImageConverter.clusterId(group.image()), self.nodeId(), self.processId())
+            success(), ImageConverter.clusterId(group.image()), self.node().id(), self.processId())
         .setSharedLogs(true)
         .setFeatureLevel(FeatureLevels.SUPPORTED);
+  }
+
+  @Override
+  public LocateResp locate(String clusterId, Endpoint caller) {
+    return group.moved().locate(clusterId, caller, self.node());
   }
 
   @Override

@@ -15,6 +15,7 @@ import io.sluice.confignode.controller.LeaderTasks;
 import io.sluice.confignode.core.command.CheckedRegistration;
 import io.sluice.confignode.core.command.NodeCommand;
 import io.sluice.confignode.core.metadata.ClusterImage;
+import io.sluice.confignode.core.metadata.DataNodeMember;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.core.metadata.NodesImage;
 import io.sluice.confignode.core.metadata.Region;
@@ -81,6 +82,12 @@ final class Registration {
         .check(
             ImageConverter.member(req.getLocation()),
             processId(req.isSetProcessId(), req.getProcessId()));
+    if (ImageConverter.clusterId(group.image()).equals(req.getClusterId())) {
+      for (DataNodeMember former :
+          leader.duplicateNodeCheck().displacedBy(ImageConverter.member(req.getLocation()))) {
+        leader.decide(new NodeCommand.ReleaseAddresses(former));
+      }
+    }
     MetadataVersions received = req.isSetReceived() ? req.getReceived() : new MetadataVersions();
     Decider.Decided decided =
         leader.decide(

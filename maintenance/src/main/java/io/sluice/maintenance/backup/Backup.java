@@ -12,6 +12,7 @@ import io.sluice.maintenance.store.BackupIndex;
 import io.sluice.maintenance.store.BackupTarget;
 import io.sluice.maintenance.store.ClusterState;
 import io.sluice.maintenance.store.NodeBackup;
+import io.sluice.maintenance.store.RedundantChunks;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.NoSuchFileException;
@@ -21,22 +22,32 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * {@code ./sluice backup}: copies one home directory into a target. The backup is complete when
- * every DataNode of the cluster has been copied, and after them every ConfigNode.
+ * every DataNode of the cluster has been copied, and after them every ConfigNode, except those that
+ * the leader has omitted.
  */
 public final class Backup {
   private static final int ATTEMPTS_MAX = 5;
 
   private final NodeHome home;
   private final BackupPart part;
+  private final Set<Integer> omitted;
   private final BackupTarget target;
   private final WallClock clock;
   private final PrintStream out;
   private long corruptFiles;
 
-  Backup(NodeHome home, BackupPart part, BackupTarget target, WallClock clock, PrintStream out) {
+  Backup(
+      NodeHome home,
+      BackupPart part,
+      Set<Integer> omitted,
+      BackupTarget target,
+      WallClock clock,
+      PrintStream out) {
+    this.omitted = omitted;
     this.part = part;
     this.home = home;
     this.target = target;
@@ -55,7 +66,7 @@ public final class Backup {
     NodeCopy.requireOutside(directory, home.settings(), home.conf());
     try (BackupDirectory target = BackupDirectory.forWriting(directory, home.clusterId())) {
       try {
-        if (new Backup(home, BackupPart.HOME, target, clock, out).copyUntilConsistent()) {
+        if (new Backup(home, BackupPart.HOME, Set.of(), target, clock, out).copyUntilConsistent()) {
           target.keepLatest(keep).forEach(number -> out.println("Removed backup " + number + "."));
         }
       } finally {
@@ -67,14 +78,15 @@ public final class Backup {
   /** Returns whether this has completed a backup. */
   boolean copyUntilConsistent() throws IOException {
     List<NodeBackup> pending = target.pending();
+    List<BackupIndex> earlier = target.earlier();
 
-    FileCopier copier = new FileCopier(target.chunks(), target.earlier());
+    FileCopier copier = new FileCopier(target.chunks(), earlier);
     long startedAtMs = clock.nowMs();
     for (int attempt = 1; ; attempt++) {
       try {
         NodeBackup copy = new NodeCopy(home.limitedTo(part), copier).take(startedAtMs);
         corruptFiles = copier.corruptFiles(copy);
-        boolean complete = add(copy, pending);
+        boolean complete = add(copy, pending, earlier, copier);
         noteTime(startedAtMs);
         return complete;
       } catch (NodeChangedException | NoSuchFileException | CorruptLogException e) {
@@ -110,7 +122,9 @@ public final class Backup {
         : FileTrouble.textOf(e);
   }
 
-  private boolean add(NodeBackup node, List<NodeBackup> pending) throws IOException {
+  private boolean add(
+      NodeBackup node, List<NodeBackup> pending, List<BackupIndex> earlier, FileCopier copier)
+      throws IOException {
     List<NodeBackup> nodes = new ArrayList<>(pending);
     nodes.removeIf(other -> other.hasNode(node.configNodeId()) || other.hasNode(node.dataNodeId()));
     // The metadata must not be older than any data.
@@ -121,13 +135,16 @@ public final class Backup {
             .findFirst();
     sameHome.ifPresent(nodes::remove);
     nodes.add(sameHome.map(dataNode -> dataNode.and(node)).orElse(node));
-    BackupIndex index = new BackupIndex(home.clusterId(), nodes);
+    BackupIndex index = copier.protect(new BackupIndex(home.clusterId(), nodes));
     if (!node.hasConfigNode()) {
       return postpone(index, node, "the remaining DataNodes, and then every ConfigNode");
     }
-    ClusterState cluster = new ClusterState(index, target.chunks());
-    if (!cluster.missingDataNodes().isEmpty()) {
-      String missing = "the DataNodes " + cluster.missingDataNodes();
+    ClusterState cluster =
+        new ClusterState(
+            index, new RedundantChunks(target.chunks(), index.stripes(), damage -> {}));
+    List<Integer> dataNodes = withoutOmitted(cluster.missingDataNodes());
+    if (!dataNodes.isEmpty()) {
+      String missing = "the DataNodes " + dataNodes;
       if (part == BackupPart.CONFIG_NODE) {
         throw new IOException(
             "The target has no copy of " + missing + ". All nodes must share one backup_target.");
@@ -138,10 +155,15 @@ public final class Backup {
       }
       return postpone(index, node, missing + ", and then every ConfigNode");
     }
-    if (!cluster.missingConfigNodes().isEmpty()) {
-      return postpone(index, node, "the ConfigNodes " + cluster.missingConfigNodes());
+    List<Integer> configNodes = withoutOmitted(cluster.missingConfigNodes());
+    if (!configNodes.isEmpty()) {
+      return postpone(index, node, "the ConfigNodes " + configNodes);
     }
     requireMatch(cluster, nodes.size());
+    if (!omitted.isEmpty()) {
+      List<NodeBackup> all = new OmittedNodes(earlier, target.chunks()).addTo(index, cluster);
+      index = copier.protect(new BackupIndex(home.clusterId(), all));
+    }
     int number = target.complete(index);
     out.printf(
         Locale.ROOT,
@@ -149,12 +171,16 @@ public final class Backup {
         number,
         index.sizeBytes(),
         index.startTime(),
-        target.chunks().writtenBytes(node));
+        target.chunks().writtenBytes(index));
     return true;
   }
 
-  private static void requireMatch(ClusterState cluster, int homes) throws IOException {
-    Optional<String> mismatch = cluster.mismatch();
+  private List<Integer> withoutOmitted(List<Integer> nodes) {
+    return nodes.stream().filter(node -> !omitted.contains(node)).toList();
+  }
+
+  private void requireMatch(ClusterState cluster, int homes) throws IOException {
+    Optional<String> mismatch = cluster.mismatch(omitted);
     if (mismatch.isPresent() && homes == 1) {
       throw new NodeChangedException(mismatch.get());
     } else if (mismatch.isPresent()) {
@@ -170,7 +196,7 @@ public final class Backup {
     out.printf(
         Locale.ROOT,
         "Copied %,d bytes of %s. To complete the backup, back up %s.%n",
-        target.chunks().writtenBytes(node),
+        target.chunks().writtenBytes(index),
         node.nodeNames(),
         next);
     return false;

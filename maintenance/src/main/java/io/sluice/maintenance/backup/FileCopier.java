@@ -1,8 +1,13 @@
 package io.sluice.maintenance.backup;
 
+import io.sluice.maintenance.store.BackupIndex;
 import io.sluice.maintenance.store.ChunkStore;
+import io.sluice.maintenance.store.LocalChunks;
 import io.sluice.maintenance.store.NodeBackup;
+import io.sluice.maintenance.store.RedundantChunks;
 import io.sluice.maintenance.store.StoredFile;
+import io.sluice.maintenance.store.Stripe;
+import io.sluice.maintenance.store.StripeWriter;
 import io.sluice.storage.region.SealedFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -11,13 +16,16 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +41,9 @@ final class FileCopier {
   private static final int SEALED_CHUNK_BYTES = 4 << 20;
 
   private final ChunkStore chunks;
+  private final StripeWriter stripes;
+  private final List<BackupIndex> earlier;
+  private final Map<String, LocalChunks.Place> places = new HashMap<>();
   private final Set<String> corrupt = new HashSet<>();
   private final Map<Version, StoredFile> sealed = new HashMap<>();
 
@@ -40,9 +51,11 @@ final class FileCopier {
   private record Version(String name, long lengthBytes, int crc32c) {}
 
   /** Creates a copier that reuses the files of earlier copies. */
-  FileCopier(ChunkStore chunks, List<NodeBackup> earlier) {
+  FileCopier(ChunkStore chunks, List<BackupIndex> earlier) {
     this.chunks = chunks;
-    for (NodeBackup node : earlier) {
+    this.stripes = new StripeWriter(chunks);
+    this.earlier = earlier;
+    for (NodeBackup node : earlier.stream().flatMap(index -> index.nodes().stream()).toList()) {
       node.files()
           .forEach(
               (name, file) ->
@@ -56,7 +69,7 @@ final class FileCopier {
     StoredFile stored = sealed.get(version);
     if (stored == null || !chunks.contains(stored)) {
       try (InputStream in = Files.newInputStream(file.path())) {
-        stored = chunks.add(in, Long.MAX_VALUE, SEALED_CHUNK_BYTES);
+        stored = add(in, Long.MAX_VALUE, /* isSealed= */ true);
       }
       if (stored.lengthBytes() != file.lengthBytes()) {
         throw new IOException(
@@ -69,12 +82,38 @@ final class FileCopier {
       }
       sealed.put(version, stored);
     }
+    places.put(name, new LocalChunks.Place(file.path(), stored));
     return stored;
   }
 
   /** Copies the beginning of a file. */
   StoredFile copy(InputStream in, long lengthBytesMax) throws IOException {
-    return chunks.add(in, lengthBytesMax, CHUNK_BYTES);
+    return add(in, lengthBytesMax, /* isSealed= */ false);
+  }
+
+  private StoredFile add(InputStream in, long lengthBytesMax, boolean isSealed) throws IOException {
+    int chunkBytes = isSealed ? SEALED_CHUNK_BYTES : CHUNK_BYTES;
+    List<StoredFile.Chunk> parts = new ArrayList<>();
+    var crc = new CRC32C();
+    for (long left = lengthBytesMax; left > 0; left -= chunkBytes) {
+      byte[] bytes = in.readNBytes((int) Math.min(left, chunkBytes));
+      if (bytes.length == 0) {
+        break;
+      }
+      crc.update(bytes);
+      StoredFile.Chunk chunk = chunks.add(bytes);
+      stripes.add(chunk, bytes, isSealed);
+      parts.add(chunk);
+    }
+    return new StoredFile((int) crc.getValue(), List.copyOf(parts));
+  }
+
+  /** Adds the stripes to an index that has the files of this copier. */
+  BackupIndex protect(BackupIndex index) throws IOException {
+    var local = new LocalChunks((chunk, name) -> Optional.ofNullable(places.get(name)), chunks);
+    List<Stripe> known = earlier.stream().flatMap(other -> other.stripes().stream()).toList();
+    return stripes.protect(
+        index, earlier, new RedundantChunks(local, known, damage -> LOG.warn(damage.detail())));
   }
 
   /** Copies the remaining bytes of a heap buffer. */

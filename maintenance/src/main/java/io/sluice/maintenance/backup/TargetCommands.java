@@ -5,6 +5,7 @@ import io.sluice.common.config.BackupParameters;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
 import io.sluice.common.node.UnfinishedCommand;
+import io.sluice.common.rpc.BackupJob;
 import io.sluice.common.rpc.BackupPart;
 import io.sluice.common.time.WallClock;
 import io.sluice.confignode.core.command.KeepAccess;
@@ -34,6 +35,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -144,7 +146,11 @@ public record TargetCommands(Settings settings, Path conf, PrintStream out) {
                 () ->
                     new IOException(
                         "This cluster has several nodes. Run the statement START BACKUP instead."));
-    BackupReport report = copy(home, BackupPart.HOME, ownerOf(home, image), 0, out);
+    BackupReport report =
+        copy(
+            home,
+            new BackupJob(ownerOf(home, image).history().toString(), 0, BackupPart.HOME),
+            out);
     if (!report.damage().isEmpty()) {
       out.println("WARNING: " + report.damage() + ".");
     }
@@ -154,23 +160,19 @@ public record TargetCommands(Settings settings, Path conf, PrintStream out) {
    * Makes the copy that the leading ConfigNode has requested, and reports to the node that has
    * started this process.
    */
-  public void runJob(NodeHome home, BackupPart part, UUID history, long attempt)
-      throws IOException {
+  public void runJob(NodeHome home, BackupJob job) throws IOException {
     var silent = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-    out.println(
-        copy(home, part, new BackupCatalog.Owner(home.clusterId(), history), attempt, silent)
-            .line());
+    out.println(copy(home, job, silent).line());
   }
 
-  private BackupReport copy(
-      NodeHome home, BackupPart part, BackupCatalog.Owner owner, long attempt, PrintStream messages)
-      throws IOException {
+  private BackupReport copy(NodeHome home, BackupJob job, PrintStream messages) throws IOException {
     Path local = settings.belowHome("run");
     PrivateFiles.createDirectories(local);
     var terms =
         new RepositoryRun.Terms(
-            owner,
-            attempt,
+            new BackupCatalog.Owner(home.clusterId(), UUID.fromString(job.getHistory())),
+            job.getAttempt(),
+            new Descent.Recorded(job.getPreviousNumber(), job.getPreviousMs()),
             settings.get(BackupParameters.KEEP),
             new RegularCheck(
                 settings.get(BackupParameters.INTERVAL),
@@ -186,7 +188,8 @@ public record TargetCommands(Settings settings, Path conf, PrintStream out) {
       try (var run =
           new RepositoryRun(
               new Repository(store, BackupKey.read(keyFile())), terms, WallClock.SYSTEM.nowMs())) {
-        var backup = new Backup(home, part, run, WallClock.SYSTEM, messages);
+        Set<Integer> omitted = job.isSetOmitted() ? job.getOmitted() : Set.of();
+        var backup = new Backup(home, job.getPart(), omitted, run, WallClock.SYSTEM, messages);
         backup.copyUntilConsistent();
         return run.report(backup.corruptFiles());
       }

@@ -29,6 +29,14 @@ public record IdentityFile(Path file, UUID clusterId, int nodeId) {
     }
   }
 
+  /** Writes the file anew. {@code otherFields} are whole lines that only a ConfigNode has. */
+  public void create(String otherFields) throws IOException {
+    DurableFiles.replacePrivately(
+        file,
+        ChecksummedText.seal(
+            "version=1\ncluster_id=" + clusterId + "\nnode_id=" + nodeId + "\n" + otherFields));
+  }
+
   private static String body(Path file) throws IOException {
     return ChecksummedText.open(Files.readString(file))
         .filter(body -> body.startsWith("version=1\n"))

@@ -32,9 +32,11 @@ public record DirectoryStore(Path root) implements ObjectStore {
   private static final int RESERVE_BYTES = 64 << 10;
 
   @Override
-  public void list(ObjLongConsumer<String> visitor) throws IOException {
+  public Optional<String> listPage(Optional<String> page, ObjLongConsumer<String> visitor)
+      throws IOException {
     requireRoot();
     list(root, visitor);
+    return Optional.empty();
   }
 
   private void list(Path directory, ObjLongConsumer<String> visitor) throws IOException {

@@ -45,7 +45,22 @@ public interface ObjectStore extends Closeable {
   }
 
   /** Reports the name and the length of every object. */
-  void list(ObjLongConsumer<String> visitor) throws IOException;
+  default void list(ObjLongConsumer<String> visitor) throws IOException {
+    Optional<String> next = Optional.empty();
+    do {
+      next = listPage(next, visitor);
+    } while (next.isPresent());
+  }
+
+  /**
+   * Reports a part of the objects. A call that fails with {@link StoreUnavailableException} has
+   * reported none.
+   *
+   * @param page empty for the first part
+   * @return the token of the next part, if there is one
+   */
+  Optional<String> listPage(Optional<String> page, ObjLongConsumer<String> visitor)
+      throws IOException;
 
   /** Returns the content of an object, or nothing if it does not exist. */
   default Optional<byte[]> get(String name) throws IOException {

@@ -5,9 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.sluice.common.file.ChecksummedText;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.file.FileTrouble;
+import io.sluice.maintenance.repository.core.BackupCatalog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,6 +23,12 @@ public record Descent(Path systemDirectory) {
   private static final Logger LOG = LoggerFactory.getLogger(Descent.class);
   private static final String VERSION = "version=1\n";
 
+  /** The first node of a backup can start this much later than its leader, or have another time. */
+  private static final long START_DIFFERENCE_MS_MAX = Duration.ofDays(1).toMillis();
+
+  /** The last backup that the cluster's metadata names; the number is 0 if there is none. */
+  public record Recorded(int number, long startedAtMs) {}
+
   private Path file() {
     return systemDirectory.resolve("backup-descent");
   }
@@ -33,6 +41,18 @@ public record Descent(Path systemDirectory) {
     return ChecksummedText.open(new String(Files.readAllBytes(file()), UTF_8))
         .filter(text -> text.startsWith(VERSION))
         .map(text -> Long.valueOf(text.substring(VERSION.length()).strip()));
+  }
+
+  /** Like {@link #read()}, but a ConfigNode that was omitted from a backup descends from it too. */
+  Optional<Long> read(Recorded last, BackupCatalog catalog) throws IOException {
+    long recordedMs =
+        catalog.backups().stream()
+            .filter(backup -> backup.number() == last.number)
+            .mapToLong(BackupCatalog.Entry::startedAtMs)
+            .filter(ms -> Math.abs(ms - last.startedAtMs) < START_DIFFERENCE_MS_MAX)
+            .findFirst()
+            .orElse(Long.MIN_VALUE);
+    return read().map(ms -> Math.max(ms, recordedMs));
   }
 
   public void write(long startedAtMs) throws IOException {

@@ -30,8 +30,7 @@ record References(Repository repository, Path cache) {
   /** Returns the sorted IDs of the chunks. */
   long[] of(BackupIndex index) {
     return index
-        .files()
-        .flatMap(file -> file.chunks().stream())
+        .chunks()
         .mapToLong(chunk -> repository.key().nameOf(chunk).id())
         .sorted()
         .toArray();

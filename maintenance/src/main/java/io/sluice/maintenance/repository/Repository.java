@@ -15,9 +15,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reads and writes the immutable objects in a store. Thread-safe. */
 public record Repository(ObjectStore store, BackupKey key) {
+  private static final Logger LOG = LoggerFactory.getLogger(Repository.class);
+
   /** Lists the objects. One that does not have the length in its name is damaged. */
   Inventory list() throws IOException {
     List<ObjectName> names = new ArrayList<>();
@@ -47,9 +51,29 @@ public record Repository(ObjectStore store, BackupKey key) {
     return name;
   }
 
-  /** Returns an index, or nothing if it is missing or damaged. */
+  /** Returns the content of an index from either of its copies. */
+  private Optional<byte[]> readEither(ObjectName index) throws IOException {
+    try {
+      Optional<byte[]> first = read(index);
+      return first.isPresent() ? first : readTwin(index);
+    } catch (IOException e) {
+      return Optional.of(readTwin(index).orElseThrow(() -> e));
+    }
+  }
+
+  private Optional<byte[]> readTwin(ObjectName index) throws IOException {
+    Optional<byte[]> content = read(index.twin());
+    if (content.isPresent()) {
+      LOG.warn(
+          "{} was altered or removed, or is unreadable. Its copy is used, and no point is lost.",
+          placeOf(index.toString()));
+    }
+    return content;
+  }
+
+  /** Returns an index, or nothing if both copies are missing or damaged. */
   Optional<BackupIndex> readIndex(ObjectName name) throws IOException {
-    Optional<byte[]> content = read(name);
+    Optional<byte[]> content = readEither(name);
     return content.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -58,15 +82,17 @@ public record Repository(ObjectStore store, BackupKey key) {
                 placeOf(name.toString())));
   }
 
-  ObjectName writeIndex(BackupIndex index, int number, long run) throws IOException {
+  /** Stores an index, twice unless it is pending, and returns the names of the objects. */
+  List<ObjectName> writeIndex(BackupIndex index, int number, long run) throws IOException {
     var content = new ByteArrayOutputStream();
     try (var out = new DeflaterOutputStream(content)) {
       index.writeTo(out);
     }
-    return write(
-        new ObjectName(ObjectName.Kind.INDEX, number, new SecureRandom().nextLong(), 0, 0),
-        run,
-        content.toByteArray());
+    var stem = new ObjectName(ObjectName.Kind.INDEX, number, new SecureRandom().nextLong(), 0, 0);
+    ObjectName first = write(stem, run, content.toByteArray());
+    return number == 0
+        ? List.of(first)
+        : List.of(first, write(stem.twin(), run, content.toByteArray()));
   }
 
   /** Names an object for the operator. */

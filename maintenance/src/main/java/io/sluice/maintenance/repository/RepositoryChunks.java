@@ -2,9 +2,9 @@ package io.sluice.maintenance.repository;
 
 import io.sluice.maintenance.repository.core.Inventory;
 import io.sluice.maintenance.repository.core.ObjectName;
+import io.sluice.maintenance.store.BackupIndex;
 import io.sluice.maintenance.store.ChunkStore;
 import io.sluice.maintenance.store.DamagedBackupException;
-import io.sluice.maintenance.store.NodeBackup;
 import io.sluice.maintenance.store.StoredFile.Chunk;
 import io.sluice.maintenance.store.Transfers;
 import java.io.ByteArrayInputStream;
@@ -22,7 +22,7 @@ import java.util.zip.InflaterInputStream;
  */
 final class RepositoryChunks extends ChunkStore implements AutoCloseable {
   /** Larger chunks belong to sealed files, which are compressed already. */
-  private static final int COMPRESSED_BYTES_MAX = 256 << 10;
+  private static final int COMPRESSED_BYTES_MAX = (256 << 10) + 1;
 
   private final Repository repository;
   private final Inventory inventory;
@@ -42,7 +42,7 @@ final class RepositoryChunks extends ChunkStore implements AutoCloseable {
   }
 
   @Override
-  protected boolean contains(Chunk chunk) {
+  public boolean contains(Chunk chunk) {
     return written.containsKey(chunk) || reusable.test(repository.key().nameOf(chunk));
   }
 
@@ -77,7 +77,7 @@ final class RepositoryChunks extends ChunkStore implements AutoCloseable {
   }
 
   @Override
-  public long writtenBytes(NodeBackup node) {
+  public long writtenBytes(BackupIndex index) {
     return written.values().stream().mapToLong(ObjectName::bytes).sum();
   }
 
@@ -91,7 +91,9 @@ final class RepositoryChunks extends ChunkStore implements AutoCloseable {
             .orElseThrow(
                 () ->
                     DamagedBackupException.ofChunk(
-                        repository.placeOf(object.toString()), name, "was altered or removed"));
+                        repository.placeOf(object.toString()),
+                        name,
+                        "was altered or removed, or is unreadable"));
     if (content.length == chunk.lengthBytes()) {
       return content;
     }

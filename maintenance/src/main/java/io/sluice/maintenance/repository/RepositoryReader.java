@@ -84,6 +84,20 @@ public final class RepositoryReader implements BackupSource {
   }
 
   @Override
+  public Optional<String> indexDamage(int number) throws IOException {
+    ObjectName first = indexes.get(number);
+    for (ObjectName name : List.of(first, first.twin())) {
+      if (repository.read(name).isEmpty()
+          && (name.equals(first) || !index(number).stripes().isEmpty())) {
+        return Optional.of(
+            repository.placeOf(name.toString())
+                + ", a copy of its index, was altered or removed, or is unreadable.");
+      }
+    }
+    return Optional.empty();
+  }
+
+  @Override
   public void close() throws IOException {
     chunks.close();
     repository.store().close();

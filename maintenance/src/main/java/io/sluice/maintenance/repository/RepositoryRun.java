@@ -50,6 +50,7 @@ public final class RepositoryRun implements BackupTarget, AutoCloseable {
   public record Terms(
       BackupCatalog.Owner owner,
       long attempt,
+      Descent.Recorded previous,
       BackupRetention retention,
       RegularCheck check,
       Path cache,
@@ -66,7 +67,9 @@ public final class RepositoryRun implements BackupTarget, AutoCloseable {
         repository,
         found,
         terms.owner(),
-        terms.descent().isPresent() ? terms.descent().get().read() : Optional.empty());
+        terms.descent().isPresent()
+            ? terms.descent().get().read(terms.previous(), found)
+            : Optional.empty());
     commit(found.claimedBy(terms.owner()).retaining(terms.retention()));
     inventory = repository.list();
     if (!catalog.backups().equals(found.backups())) {
@@ -78,11 +81,11 @@ public final class RepositoryRun implements BackupTarget, AutoCloseable {
     inventory = inventory.with(List.of(), catalog.check().damaged());
     latest = readLast(catalog.backups().stream().map(BackupCatalog.Entry::index).toList());
     unfinished = readLast(catalog.pending().map(BackupCatalog.Pending::index).stream().toList());
-    long[] referenced = references.of(new BackupIndex(terms.owner().cluster(), earlier()));
+    long[] referenced =
+        earlier().stream().map(references::of).reduce(References::union).orElse(new long[0]);
     long lost = countLost(referenced);
     if (lost > 0) {
-      damage.add(
-          "%d of the objects in %s were missing or altered".formatted(lost, repository.store()));
+      noteLoss(lost);
     }
     chunks =
         new RepositoryChunks(
@@ -92,11 +95,16 @@ public final class RepositoryRun implements BackupTarget, AutoCloseable {
             name -> inventory.isReusable(name, catalog, References.among(referenced)));
   }
 
+  private void noteLoss(long objects) {
+    damage.add(
+        "%d of the objects in %s were missing or altered".formatted(objects, repository.store()));
+  }
+
   /** Falls back to an older index, because everything would otherwise be uploaded again. */
   private Optional<BackupIndex> readLast(List<ObjectName> indexes) throws IOException {
     Optional<BackupIndex> found = Optional.empty();
     for (int i = indexes.size() - 1; i >= 0 && found.isEmpty(); i--) {
-      if (inventory.isIntact(indexes.get(i))) {
+      if (inventory.isIntact(indexes.get(i)) || inventory.isIntact(indexes.get(i).twin())) {
         found = repository.readIndex(indexes.get(i));
       }
     }
@@ -124,10 +132,8 @@ public final class RepositoryRun implements BackupTarget, AutoCloseable {
   }
 
   @Override
-  public List<NodeBackup> earlier() {
-    return Stream.concat(latest.stream(), unfinished.stream())
-        .flatMap(index -> index.nodes().stream())
-        .toList();
+  public List<BackupIndex> earlier() {
+    return Stream.concat(unfinished.stream(), latest.stream()).toList();
   }
 
   @Override
@@ -158,7 +164,7 @@ public final class RepositoryRun implements BackupTarget, AutoCloseable {
             .retaining(terms.retention()));
     references.remember(name, ids);
     try {
-      findDamagedBackups();
+      repairEarlierBackups();
       deleteGarbage();
     } catch (IOException e) {
       damage.add("unused objects were not deleted: " + FileTrouble.textOf(e));
@@ -167,12 +173,12 @@ public final class RepositoryRun implements BackupTarget, AutoCloseable {
   }
 
   private ObjectName writeIndex(BackupIndex index, int backup) throws IOException {
-    ObjectName name = repository.writeIndex(index, backup, catalog.run());
-    note(List.of(name));
+    List<ObjectName> names = repository.writeIndex(index, backup, catalog.run());
+    note(names);
     if (terms.descent().isPresent()) {
       terms.descent().get().advanceTo(index.startedAtMs());
     }
-    return name;
+    return names.get(0);
   }
 
   private void note(Collection<ObjectName> uploaded) {
@@ -184,16 +190,15 @@ public final class RepositoryRun implements BackupTarget, AutoCloseable {
     return Arrays.stream(ids).filter(id -> !inventory.hasChunk(id)).distinct().count();
   }
 
-  private void findDamagedBackups() throws IOException {
-    List<Integer> damaged = new ArrayList<>();
-    for (BackupCatalog.Entry backup : catalog.backups()) {
-      if (!inventory.isIntact(backup.index())
-          || references.of(backup.index()).filter(ids -> countLost(ids) == 0).isEmpty()) {
-        damaged.add(backup.number());
-      }
+  private void repairEarlierBackups() throws IOException {
+    var repair = new BackupRepair(repository, references, catalog, inventory);
+    List<Integer> damaged = repair.run();
+    note(repair.uploaded());
+    if (damage.isEmpty() && repair.replacedObjects() > 0) {
+      noteLoss(repair.replacedObjects());
     }
     if (!damaged.isEmpty()) {
-      damage.add("the earlier backups " + damaged + " cannot be restored");
+      damage.add("the earlier backups " + damaged + " are damaged, see sluice check-backup");
     } else if (!damage.isEmpty()) {
       damage.add("all backups are intact again");
     }

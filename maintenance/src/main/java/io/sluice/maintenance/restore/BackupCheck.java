@@ -8,13 +8,16 @@ import io.sluice.maintenance.store.DamagedBackupException;
 import io.sluice.maintenance.store.NodeBackup;
 import io.sluice.maintenance.store.StoredFile;
 import io.sluice.maintenance.store.StoredFile.Chunk;
+import io.sluice.maintenance.store.Stripe;
 import io.sluice.maintenance.store.Transfers;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -40,11 +43,18 @@ public final class BackupCheck {
    */
   public static void run(BackupSource source, boolean quick, PrintStream out) throws IOException {
     List<Integer> damaged = new ArrayList<>();
+    List<Integer> weakened = new ArrayList<>();
     List<Integer> unread = new ArrayList<>();
     BackupCheck check = new BackupCheck(source.chunks(), quick);
     for (int number : source.numbers()) {
       try {
-        out.println("Backup " + number + ": " + check.describe(source.index(number)));
+        BackupIndex index = source.index(number);
+        List<String> damage = check.rebuildableDamage(index);
+        source.indexDamage(number).ifPresent(damage::add);
+        out.println("Backup " + number + ": " + check.describe(index, damage));
+        if (!damage.isEmpty()) {
+          weakened.add(number);
+        }
       } catch (IOException e) {
         if (source.wasRemoved(number)) {
           out.println("Backup " + number + ": removed by the retention during the check");
@@ -60,42 +70,85 @@ public final class BackupCheck {
               .formatted(damaged));
     } else if (!unread.isEmpty()) {
       throw new IOException("The backups " + unread + " could not be checked.");
+    } else if (!weakened.isEmpty()) {
+      throw new IOException(
+          "The backups %s have damaged objects, but can be restored completely. Delete these objects, and make a new backup."
+              .formatted(weakened));
     }
   }
 
-  private String describe(BackupIndex index) throws IOException {
-    for (NodeBackup node : index.nodes()) {
-      verify(node.files());
-    }
+  private String describe(BackupIndex index, List<String> damage) {
     return String.format(
         Locale.ROOT,
-        "%s, %,d bytes as of %s, of %s",
-        quick ? "present" : "intact",
+        "%s, %,d bytes as of %s, of %s%s",
+        damage.isEmpty() ? (quick ? "present" : "intact") : "damaged but complete",
         index.sizeBytes(),
         index.startTime(),
-        index.nodes().stream().map(NodeBackup::nodeNames).collect(Collectors.joining(", ")));
+        index.nodes().stream().map(NodeBackup::nodeNames).collect(Collectors.joining(", ")),
+        damage.isEmpty() ? "" : ". " + String.join(" ", damage));
   }
 
-  /** Checks every chunk of the files, and fails at the first damaged one. */
-  void verify(Map<String, StoredFile> files) throws IOException {
+  private List<String> rebuildableDamage(BackupIndex index) throws IOException {
+    Set<String> damage = new LinkedHashSet<>();
+    for (NodeBackup node : index.nodes()) {
+      damage.addAll(verify(node.files(), index.stripes()));
+    }
+    var parities = new StoredFile(0, index.stripes().stream().map(Stripe::parity).toList());
+    findDamage(Map.of(Stripe.NAME, parities)).values().forEach(found -> damage.add(found.detail()));
+    return new ArrayList<>(damage);
+  }
+
+  /**
+   * Checks every chunk of the files, and describes the damage that the stripes make up for.
+   *
+   * @throws DamagedBackupException for any other damage
+   */
+  List<String> verify(Map<String, StoredFile> files, List<Stripe> stripes) throws IOException {
+    Map<Chunk, DamagedBackupException> damage = findDamage(files);
+    for (Map.Entry<Chunk, DamagedBackupException> found : damage.entrySet()) {
+      if (!canRebuild(found.getKey(), stripes)) {
+        throw found.getValue();
+      }
+    }
+    return damage.values().stream().map(DamagedBackupException::detail).sorted().toList();
+  }
+
+  private boolean canRebuild(Chunk lost, List<Stripe> stripes) throws IOException {
+    for (Stripe stripe : Stripe.having(lost, stripes)) {
+      if (findDamage(Map.of(Stripe.NAME, new StoredFile(0, stripe.without(lost)))).isEmpty()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private Map<Chunk, DamagedBackupException> findDamage(Map<String, StoredFile> files)
+      throws IOException {
+    Map<Chunk, DamagedBackupException> damage = new ConcurrentHashMap<>();
     try (var reads = new Transfers()) {
       for (Map.Entry<String, StoredFile> file : files.entrySet()) {
         for (Chunk chunk : file.getValue().chunks()) {
           if (!intact.contains(chunk)) {
-            reads.start(() -> verify(chunk, file.getKey()));
+            reads.start(() -> check(chunk, file.getKey()).ifPresent(e -> damage.put(chunk, e)));
           }
         }
       }
       reads.await();
     }
+    return damage;
   }
 
-  private void verify(Chunk chunk, String file) throws IOException {
-    if (quick) {
-      chunks.require(chunk, file);
-    } else {
-      chunks.read(chunk, file);
+  private Optional<DamagedBackupException> check(Chunk chunk, String file) throws IOException {
+    try {
+      if (quick) {
+        chunks.require(chunk, file);
+      } else {
+        chunks.read(chunk, file);
+      }
+      intact.add(chunk);
+      return Optional.empty();
+    } catch (DamagedBackupException e) {
+      return Optional.of(e);
     }
-    intact.add(chunk);
   }
 }

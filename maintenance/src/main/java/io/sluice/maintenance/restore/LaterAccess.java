@@ -12,6 +12,7 @@ import io.sluice.confignode.raft.StoredMetadata;
 import io.sluice.maintenance.store.BackupIndex;
 import io.sluice.maintenance.store.BackupSource;
 import io.sluice.maintenance.store.ClusterState;
+import io.sluice.maintenance.store.RedundantChunks;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -30,13 +31,15 @@ import java.util.stream.Stream;
 /** Keeps a restore from admitting senders that were locked out after its backup (ADR 81). */
 final class LaterAccess {
   private final ClusterImage backup;
+  private final int number;
   private final BackupIndex index;
   private final PrintStream out;
 
   /** A state of the metadata, and when it was last current. */
   private record State(ClusterImage image, long atMs) {}
 
-  LaterAccess(ClusterImage backup, BackupIndex index, PrintStream out) {
+  LaterAccess(ClusterImage backup, int number, BackupIndex index, PrintStream out) {
+    this.number = number;
     this.backup = backup;
     this.index = index;
     this.out = out;
@@ -151,13 +154,17 @@ final class LaterAccess {
 
   private Optional<State> latestBackup(BackupSource backups) {
     try {
-      int number = Collections.max(backups.numbers());
-      BackupIndex latest = backups.index(number);
+      int last = Collections.max(backups.numbers());
+      BackupIndex latest = last == number ? index : backups.index(last);
       if (latest.startedAtMs() <= index.startedAtMs()) {
         return Optional.empty();
       }
       return Optional.of(
-          new State(new ClusterState(latest, backups.chunks()).metadata(), latest.startedAtMs()));
+          new State(
+              new ClusterState(
+                      latest, new RedundantChunks(backups.chunks(), latest.stripes(), damage -> {}))
+                  .metadata(),
+              latest.startedAtMs()));
     } catch (IOException e) {
       out.println("Cannot read the metadata of the latest backup: " + e.getMessage());
       return Optional.empty();

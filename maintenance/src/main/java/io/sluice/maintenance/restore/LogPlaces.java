@@ -2,6 +2,7 @@ package io.sluice.maintenance.restore;
 
 import io.sluice.common.config.Parameters;
 import io.sluice.maintenance.store.StoredFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Comparator;
@@ -13,10 +14,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Spreads the logs of a backup over a node's disks: each, the largest first, goes where most room
- * is left.
+ * is left. A log stays where an interrupted restore has put it.
  */
 final class LogPlaces {
   private static final Pattern FILE_OF_LOG =
@@ -33,7 +35,14 @@ final class LogPlaces {
     disks.forEach(disk -> room.put(disk, disk.toFile().getUsableSpace()));
     for (String log :
         sizes.keySet().stream().sorted(Comparator.comparingLong(log -> -sizes.get(log))).toList()) {
-      Path disk = Collections.max(room.keySet(), Comparator.comparing(room::get));
+      Path disk =
+          disks.stream()
+              .filter(
+                  each ->
+                      Stream.of("raft", "regions")
+                          .anyMatch(kind -> Files.exists(each.resolve(kind).resolve(log))))
+              .findFirst()
+              .orElseGet(() -> Collections.max(room.keySet(), Comparator.comparing(room::get)));
       places.put(log, disk);
       room.merge(disk, -sizes.get(log), Long::sum);
     }
@@ -44,7 +53,8 @@ final class LogPlaces {
     return logOf(file).map(places::get);
   }
 
-  private static Optional<String> logOf(String file) {
+  /** Returns the UUID of the log to which a file of the backup belongs. */
+  static Optional<String> logOf(String file) {
     Matcher matcher = FILE_OF_LOG.matcher(file);
     return matcher.matches() ? Optional.of(matcher.group(1)) : Optional.empty();
   }

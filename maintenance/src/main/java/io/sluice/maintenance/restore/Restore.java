@@ -1,11 +1,8 @@
 package io.sluice.maintenance.restore;
 
 import io.sluice.common.config.BackupParameters;
-import io.sluice.common.config.DataDirectories;
-import io.sluice.common.config.Parameter;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
-import io.sluice.common.config.StoredSettings;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.file.FileTrouble;
 import io.sluice.common.node.DroppedRegionsFile;
@@ -17,24 +14,22 @@ import io.sluice.maintenance.repository.BackupKey;
 import io.sluice.maintenance.repository.Descent;
 import io.sluice.maintenance.store.BackupIndex;
 import io.sluice.maintenance.store.BackupSource;
-import io.sluice.maintenance.store.ChunkSource;
-import io.sluice.maintenance.store.ChunkStore;
 import io.sluice.maintenance.store.ClusterState;
 import io.sluice.maintenance.store.DamagedBackupException;
-import io.sluice.maintenance.store.FilledChunks;
+import io.sluice.maintenance.store.LocalChunks;
 import io.sluice.maintenance.store.NodeBackup;
 import io.sluice.maintenance.store.PrivateFiles;
+import io.sluice.maintenance.store.RedundantChunks;
 import io.sluice.maintenance.store.StoredFile;
-import io.sluice.maintenance.store.Transfers;
-import io.sluice.storage.region.store.RegionFolder;
+import io.sluice.maintenance.store.Stripe;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -43,10 +38,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * {@code ./sluice restore}: writes the files of one node into a home directory. It replaces the
@@ -55,21 +47,18 @@ import java.util.stream.Stream;
 public final class Restore {
   private static final String COMMAND = "restore";
 
-  /** Marks a data directory that holds only what an unfinished restore has written. */
-  private static final String RESTORING = "restoring";
+  /** The state of a command that only has its markers left to remove. */
+  private static final List<String> WRITTEN = List.of("written");
 
+  private final BackupSource source;
+  private final int number;
   private final Request request;
-  private final ChunkStore chunks;
   private final PrintStream out;
-
-  /** Where the files go, by the first part of their names. */
-  private final Map<String, Path> roots = new HashMap<>();
-
-  /** Of the roots, those that must be empty. The others hold configuration. */
-  private final Map<String, Path> dataRoots = new TreeMap<>();
-
-  /** The directories of {@code dn_data_dirs}, the first of which is a root. */
-  private final List<Path> disks = new ArrayList<>();
+  private final BackupIndex index;
+  private final NodeBackup node;
+  private final Destination destination;
+  private final List<Stripe> stripes = new ArrayList<>();
+  private final Set<String> rebuilt = new HashSet<>();
 
   /**
    * What to restore, and where.
@@ -78,8 +67,9 @@ public final class Restore {
    * @param node the ID of a node in the backup; required for a cluster
    * @param previous where the node's former data is, if it is not beside the new
    * @param key of encrypted backups
+   * @param standalone whether the node gets the data of the whole cluster
    * @param closed whether the restored node admits no sender
-   * @param acceptsDamage whether files with damaged chunks are restored as corrupt files
+   * @param acceptsDamage whether to give up what can be neither read nor rebuilt
    * @param environment {@code SLUICE_<key>} overrides a directory, as it does for a node
    */
   public record Request(
@@ -89,58 +79,47 @@ public final class Restore {
       OptionalInt node,
       Optional<Path> previous,
       Optional<BackupKey> key,
+      boolean standalone,
       boolean closed,
       boolean acceptsDamage,
       Map<String, String> environment) {}
 
-  private Restore(Request request, NodeBackup node, ChunkStore chunks, PrintStream out) {
+  private Restore(BackupSource source, int number, Request request, PrintStream out)
+      throws IOException {
+    this.source = source;
+    this.number = number;
     this.request = request;
-    this.chunks = chunks;
     this.out = out;
-    node.directories()
-        .forEach(
-            (key, path) ->
-                roots.put(
-                    key,
-                    request
-                        .home()
-                        .resolve(request.environment().getOrDefault("SLUICE_" + key, path))
-                        .normalize()));
-    String data = Parameters.DN_DATA_DIR.key();
-    if (roots.containsKey(data)) {
-      disks.addAll(
-          DataDirectories.of(
-              request.home(),
-              request.environment().getOrDefault("SLUICE_" + data, node.directories().get(data))));
-      roots.put(data, disks.get(0));
+    index = source.index(number);
+    node =
+        request.standalone()
+            ? StandaloneCopy.select(index, request.node())
+            : select(index, request.node());
+    destination = new Destination(request, node);
+    stripes.addAll(index.stripes());
+    int latest = Collections.max(source.numbers());
+    if (stripes.isEmpty() && number != latest) {
+      // A backup of version 0.5.0 has no stripes, but shares most chunks with later ones.
+      try {
+        stripes.addAll(source.index(latest).stripes());
+      } catch (DamagedBackupException e) {
+        out.println("WARNING: " + e.detail());
+      }
     }
-    dataRoots.putAll(roots);
-    dataRoots.remove(Parameters.DN_FUNCTION_DIR.key());
-    roots.put(NodeBackup.CONF, request.conf());
-    roots.put(NodeBackup.HOME, request.home());
   }
 
   /** Runs the command. If it is interrupted, no node starts in the home until it is run again. */
   public static void run(BackupSource source, Request request, PrintStream out) throws IOException {
     int number = request.backup().orElse(Collections.max(source.numbers()));
     try {
-      BackupIndex index = source.index(number);
-      NodeBackup node = select(index, request.node());
-      new Restore(request, node, source.chunks(), out).restore(source, index, node);
-      out.printf(
-          Locale.ROOT,
-          "Restored %s to %s from backup %d, as of %s.%n",
-          node.nodeNames(),
-          request.home(),
-          number,
-          index.startTime());
+      new Restore(source, number, request, out).restore();
     } catch (DamagedBackupException e) {
       throw new IOException(
           source.wasRemoved(number)
               ? "The retention has removed backup %d during the restore. Choose one that is kept for longer with --backup N."
                   .formatted(number)
               : e.getMessage()
-                  + " Restore the rest of this backup with --accept-damage. Or find an intact one with check-backup, and restore it with --backup N, which loses the writes since that backup.",
+                  + " Find an intact backup with check-backup, and restore it with --backup N, which loses the writes since that backup.",
           e);
     }
     if (request.closed()) {
@@ -179,7 +158,7 @@ public final class Restore {
         index.nodes().stream().filter(node -> id.isEmpty() || node.hasNode(id.getAsInt())).toList();
     if (matching.size() != 1) {
       throw new IOException(
-          "The backup contains %s. Select one of them with --node ID."
+          "The backup contains %s. Select one of them with --node ID, or restore all their data as one node with --standalone."
               .formatted(
                   index.nodes().stream()
                       .map(NodeBackup::nodeNames)
@@ -188,161 +167,153 @@ public final class Restore {
     return matching.get(0);
   }
 
-  private void restore(BackupSource source, BackupIndex index, NodeBackup node) throws IOException {
-    var cluster = new ClusterState(index, chunks);
-    var previous = new PreviousDirectories(request.home(), request.previous());
-    var lists = new SenderLists(request);
-    UnfinishedCommand marker = new UnfinishedCommand(request.home());
-    Set<Path> directories = new TreeSet<>(dataRoots.values());
-    directories.addAll(disks);
-    try (StoppedNode stopped = StoppedNode.require(request.home(), directories)) {
-      Optional<List<String>> resumed = marker.resume(COMMAND);
-      for (Path directory : directories) {
-        // The operator may have moved the old data back since the interruption.
-        if (resumed.isEmpty() || !Files.exists(directory.resolve(RESTORING))) {
-          requireEmpty(directory);
-        }
+  private void restore() throws IOException {
+    var cluster =
+        new ClusterState(index, new RedundantChunks(source.chunks(), stripes, this::noteRebuilt));
+    var marker = new UnfinishedCommand(request.home());
+    try (StoppedNode stopped = StoppedNode.require(request.home(), destination.dataDirectories())) {
+      if (!marker.resume(COMMAND).equals(Optional.of(WRITTEN))) {
+        write(cluster, marker);
+        marker.begin(COMMAND, WRITTEN);
       }
-      Map<String, StoredFile> files = cluster.filesOf(node);
-
-      Map<String, StoredFile> configuration = new TreeMap<>(files);
-      configuration.keySet().removeIf(name -> dataRoots.containsKey(name.split("/", 2)[0]));
-      files.keySet().removeAll(configuration.keySet());
-      if (!request.acceptsDamage()) {
-        new BackupCheck(chunks, /* quick= */ true).verify(files);
-        new BackupCheck(chunks, /* quick= */ false).verify(configuration);
-      }
-
-      PrivateFiles.createDirectories(request.home());
-      // An interrupted restore may have replaced the configuration already.
-      List<String> formerLists =
-          resumed.orElseGet(
-              () ->
-                  node.hasDataNode()
-                      ? lists.read(previous.of(roots.get(Parameters.DN_SYSTEM_DIR.key())))
-                      : List.of());
-      marker.begin(COMMAND, formerLists);
-      for (Path directory : directories) {
-        markAndClear(directory);
-      }
-      write(
-          files,
-          new RestoreProgress(files.values().stream().mapToLong(StoredFile::lengthBytes).sum(), out)
-              ::add);
-      write(configuration, bytes -> {});
-      if (node.hasConfigNode()) {
-        Path directory = roots.get(Parameters.CN_SYSTEM_DIR.key());
-        new Descent(directory).write(index.startedAtMs());
-        new LaterAccess(cluster.metadata(), index, out)
-            .keep(
-                directory,
-                previous.of(directory),
-                source,
-                new LastStop(request.home()),
-                request.key().isPresent());
-      }
-      lists.keep(formerLists, out);
-      if (request.closed()) {
-        closeToSenders();
-      }
-      if (node.hasDataNode()) {
-        new DroppedRegionsFile(roots.get(Parameters.DN_SYSTEM_DIR.key()))
-            .write(cluster.droppedRegions(files.keySet()));
-        for (String subdirectory : List.of("raft", "regions")) {
-          PrivateFiles.createDirectories(
-              roots.get(Parameters.DN_DATA_DIR.key()).resolve(subdirectory));
-        }
-      }
-      for (Path directory : directories) {
-        Files.delete(directory.resolve(RESTORING));
-        DurableFiles.syncFolder(directory);
-      }
+      destination.unmark();
       marker.finish();
     }
+    out.printf(
+        Locale.ROOT,
+        "Restored %s to %s from backup %d, as of %s.%n",
+        node.nodeNames(),
+        request.home(),
+        number,
+        index.startTime());
+    List<Integer> missing = new ArrayList<>(cluster.missingDataNodes());
+    missing.addAll(cluster.missingConfigNodes());
+    if (!missing.isEmpty() && !request.standalone()) {
+      out.println(
+          "The backup lacks the nodes "
+              + missing
+              + ", but has all their data. Replace them after the start, as \"A node is lost\" in docs/operate/recovery.md describes.");
+    }
   }
 
-  private void closeToSenders() throws IOException {
-    for (Parameter<String> directory :
-        List.of(Parameters.CN_SYSTEM_DIR, Parameters.DN_SYSTEM_DIR)) {
-      if (roots.containsKey(directory.key())) {
-        StoredSettings stored = StoredSettings.in(roots.get(directory.key()));
-        Map<Parameter<?>, String> values = stored.read();
-        values.put(Parameters.SYNC_CLOSED, "true");
-        stored.write(values);
+  private void write(ClusterState cluster, UnfinishedCommand marker) throws IOException {
+    Optional<List<String>> resumed = marker.resume(COMMAND);
+    destination.requireUnused(resumed.isPresent());
+    Map<String, StoredFile> data = cluster.filesOf(node, request.standalone());
+    Map<String, StoredFile> configuration = new TreeMap<>(data);
+    configuration.keySet().removeIf(destination::isData);
+    data.keySet().removeAll(configuration.keySet());
+    check(data, configuration);
+    PrivateFiles.createDirectories(request.home());
+    var previous = new PreviousDirectories(request.home(), request.previous());
+    var lists = new SenderLists(request);
+    // An interrupted restore may have replaced the configuration already.
+    List<String> formerLists =
+        resumed.orElseGet(
+            () ->
+                node.hasDataNode()
+                    ? lists.read(previous.of(destination.directory(Parameters.DN_SYSTEM_DIR)))
+                    : List.of());
+    marker.begin(COMMAND, formerLists);
+    destination.mark();
+    writeData(data, cluster);
+    writeConfiguration(configuration);
+    if (node.hasConfigNode()) {
+      Path directory = destination.directory(Parameters.CN_SYSTEM_DIR);
+      new Descent(directory).write(index.startedAtMs());
+      new LaterAccess(cluster.metadata(), number, index, out)
+          .keep(
+              directory,
+              previous.of(directory),
+              source,
+              new LastStop(request.home()),
+              request.key().isPresent());
+    }
+    if (request.standalone()) {
+      StandaloneCopy.convert(request, node, cluster, destination, out);
+    }
+    lists.keep(formerLists, out);
+    if (request.closed()) {
+      destination.changeStoredSettings(values -> values.put(Parameters.SYNC_CLOSED, "true"));
+    }
+    if (node.hasDataNode()) {
+      new DroppedRegionsFile(destination.directory(Parameters.DN_SYSTEM_DIR))
+          .write(cluster.droppedRegions(data.keySet()));
+    }
+  }
+
+  /** Finds damage before anything is changed. Damaged configuration is removed from the map. */
+  private void check(Map<String, StoredFile> data, Map<String, StoredFile> configuration)
+      throws IOException {
+    var complete = new BackupCheck(source.chunks(), /* quick= */ false);
+    try {
+      if (!request.acceptsDamage()) {
+        new BackupCheck(source.chunks(), /* quick= */ true).verify(data, stripes);
+      }
+      complete.verify(configuration, stripes);
+    } catch (DamagedBackupException first) {
+      requireAcceptance(first);
+      for (String name : List.copyOf(configuration.keySet())) {
+        try {
+          complete.verify(Map.of(name, configuration.get(name)), stripes);
+        } catch (DamagedBackupException e) {
+          configuration.remove(name);
+          out.println("WARNING: " + e.detail() + " Provide this file yourself. It has no points.");
+        }
       }
     }
   }
 
-  private static void markAndClear(Path directory) throws IOException {
-    PrivateFiles.createDirectories(directory);
-    PrivateFiles.create(directory.resolve(RESTORING)).close();
-    DurableFiles.syncFolder(directory);
-    for (Path entry : entries(directory)) {
-      if (!entry.endsWith(RESTORING)) {
-        DurableFiles.deleteTree(entry);
-      }
-    }
-  }
-
-  private static void requireEmpty(Path directory) throws IOException {
-    if (!entries(directory).isEmpty()) {
+  private void requireAcceptance(DamagedBackupException damage) throws IOException {
+    if (source.wasRemoved(number)) {
+      throw damage;
+    } else if (!request.acceptsDamage()) {
       throw new IOException(
-          ("%s is not empty, and a restore never replaces data. Move the node's data directories"
-                  + " away, or choose another home.")
-              .formatted(directory));
+          damage.getMessage()
+              + " Add --accept-damage to restore the rest of this backup, and to list what is lost. Or find an intact one with check-backup, and restore it with --backup N, which loses the writes since that backup.",
+          damage);
     }
   }
 
-  /** Lists a directory, which may be missing or be the root of a file system. */
-  private static List<Path> entries(Path directory) throws IOException {
-    if (!Files.exists(directory)) {
-      return List.of();
-    }
-    try (Stream<Path> entries = Files.list(directory)) {
-      return entries.filter(entry -> !entry.endsWith("lost+found")).toList();
+  private void writeData(Map<String, StoredFile> data, ClusterState cluster) throws IOException {
+    Map<String, LocalChunks.Place> files = destination.place(data);
+    destination.retain(files.values());
+    var download = new Download(source.chunks(), stripes, files);
+    out.printf(Locale.ROOT, "Restoring %,d bytes.%n", download.totalBytes());
+    List<Download.Hole> holes =
+        download.run(new RestoreProgress(download.totalBytes(), out), this::noteRebuilt);
+    destination.complete(files);
+    if (!holes.isEmpty()) {
+      requireAcceptance(holes.get(0).damage());
+      new DamagedFiles(node, cluster, destination, out).handle(holes, files, request);
     }
   }
 
-  private void write(Map<String, StoredFile> files, LongConsumer progress) throws IOException {
-    Set<Path> changed = new HashSet<>();
-    var places = new LogPlaces(disks, files);
-    ChunkSource content =
-        request.acceptsDamage()
-            ? new FilledChunks(
-                chunks,
-                damage ->
-                    out.println(
-                        "WARNING: "
-                            + damage
-                            + " The restored file is corrupt; see docs/operate/recovery.md."))
-            : chunks;
-    try (var downloads = new Transfers()) {
-      for (Map.Entry<String, StoredFile> file : files.entrySet()) {
-        String[] name = file.getKey().split("/", 2);
-        Path target = places.diskOf(file.getKey()).orElse(roots.get(name[0])).resolve(name[1]);
-        if (!dataRoots.containsKey(name[0]) && Files.exists(target)) {
-          if (Files.size(target) == file.getValue().lengthBytes()
-              && DurableFiles.crc32c(target) == file.getValue().crc32c()) {
-            continue;
-          }
-          keepAside(target);
-        }
-        PrivateFiles.createDirectories(target.getParent());
-        downloads.start(() -> content.extract(file.getValue(), file.getKey(), target, progress));
-        changed.add(target.getParent());
-        if (name[0].equals(Parameters.DN_DATA_DIR.key())
-            && target.getFileName().toString().startsWith("manifest-")) {
-          PrivateFiles.create(new RegionFolder(target.getParent()).restoredMark()).close();
-        }
-        if (target.endsWith("current/raft-meta")) {
-          // Ratis logs an error if a log has no directory for snapshots.
-          PrivateFiles.createDirectories(target.getParent().resolveSibling("sm"));
-        }
+  /** Each file appears at once, so an interruption leaves no partial one to be kept aside. */
+  private void writeConfiguration(Map<String, StoredFile> configuration) throws IOException {
+    var chunks = new RedundantChunks(source.chunks(), stripes, this::noteRebuilt);
+    for (Map.Entry<String, LocalChunks.Place> file : destination.place(configuration).entrySet()) {
+      Path target = file.getValue().path();
+      StoredFile content = file.getValue().content();
+      if (Files.exists(target)
+          && Files.size(target) == content.lengthBytes()
+          && DurableFiles.crc32c(target) == content.crc32c()) {
+        continue;
       }
-      downloads.await();
+      Path unfinished = target.resolveSibling(target.getFileName() + ".restoring");
+      chunks.extract(content, file.getKey(), unfinished);
+      if (Files.exists(target)) {
+        keepAside(target);
+      }
+      Files.move(unfinished, target, StandardCopyOption.ATOMIC_MOVE);
+      DurableFiles.syncFolder(target.getParent());
     }
-    for (Path directory : changed) {
-      DurableFiles.syncFolder(directory);
+  }
+
+  private void noteRebuilt(DamagedBackupException damage) {
+    if (rebuilt.add(damage.detail())) {
+      out.println(
+          "WARNING: " + damage.detail() + " It was rebuilt from redundant data. No point is lost.");
     }
   }
 

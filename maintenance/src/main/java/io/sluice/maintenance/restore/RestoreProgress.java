@@ -16,13 +16,19 @@ final class RestoreProgress {
   private final PrintStream out;
   private final long startedAtMs = MonotonicClock.SYSTEM.nowMs();
   private long doneBytes;
+  private long skippedBytes;
   private long printedBytes;
   private long printedMs;
 
   RestoreProgress(long totalBytes, PrintStream out) {
     this.totalBytes = totalBytes;
     this.out = out;
-    out.printf(Locale.ROOT, "Restoring %,d bytes.%n", totalBytes);
+  }
+
+  /** Counts bytes that an earlier run has written. */
+  synchronized void skip(long bytes) {
+    skippedBytes += bytes;
+    add(bytes);
   }
 
   synchronized void add(long bytes) {
@@ -32,7 +38,11 @@ final class RestoreProgress {
         || elapsedMs - printedMs >= INTERVAL_MS) {
       printedBytes = doneBytes;
       printedMs = elapsedMs;
-      double bytesPerMs = (double) doneBytes / elapsedMs;
+      if (skippedBytes == doneBytes) {
+        out.printf(Locale.ROOT, "%3d%%, kept from the earlier run%n", 100 * doneBytes / totalBytes);
+        return;
+      }
+      double bytesPerMs = (double) (doneBytes - skippedBytes) / elapsedMs;
       out.printf(
           Locale.ROOT,
           "%3d%%, %.1f MB/s, %s left%n",

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -28,6 +27,7 @@ public final class BackupDirectory implements BackupSource, BackupTarget {
   private static final String LOCK = "sluice-backups.lock";
   private static final String PREFIX = "backup-";
   private static final String PENDING = "pending";
+  private static final String COPY = ".copy";
 
   private final Path directory;
   private final FileChannel lock;
@@ -62,7 +62,7 @@ public final class BackupDirectory implements BackupSource, BackupTarget {
     }
     BackupDirectory opened =
         new BackupDirectory(directory, PrivateFiles.create(directory.resolve(LOCK)), false);
-    Optional<UUID> owner = opened.latestReadable().map(BackupIndex::clusterId);
+    Optional<UUID> owner = opened.earlier().stream().map(BackupIndex::clusterId).findFirst();
     if (owner.isPresent() && !owner.get().equals(clusterId)) {
       opened.close();
       throw new IOException(
@@ -114,7 +114,30 @@ public final class BackupDirectory implements BackupSource, BackupTarget {
       throw new IOException(
           "%s has no backup %d. Its backups are %s.".formatted(directory, number, numbers()));
     }
-    return BackupIndex.read(indexFile(number));
+    return readEither(indexFile(number));
+  }
+
+  private static BackupIndex readEither(Path file) throws IOException {
+    try {
+      return BackupIndex.read(file);
+    } catch (IOException e) {
+      BackupIndex copy = readIfPossible(copyOf(file)).orElseThrow(() -> e);
+      LOG.warn("{} Its copy is used, and no point is lost.", FileTrouble.textOf(e));
+      return copy;
+    }
+  }
+
+  private static Path copyOf(Path index) {
+    return index.resolveSibling(index.getFileName() + COPY);
+  }
+
+  @Override
+  public Optional<String> indexDamage(int number) throws IOException {
+    Path file = indexFile(number);
+    return (index(number).stripes().isEmpty() ? Stream.of(file) : Stream.of(file, copyOf(file)))
+        .filter(each -> readIfPossible(each).isEmpty())
+        .map(each -> each + ", a copy of its index, was altered or removed, or is unreadable.")
+        .findFirst();
   }
 
   @Override
@@ -123,19 +146,14 @@ public final class BackupDirectory implements BackupSource, BackupTarget {
   }
 
   @Override
-  public List<NodeBackup> earlier() throws IOException {
-    List<NodeBackup> earlier = new ArrayList<>(pending());
-    latestReadable().ifPresent(index -> earlier.addAll(index.nodes()));
-    return earlier;
-  }
-
-  /** Returns the latest complete backup that is readable, or else the pending one. */
-  private Optional<BackupIndex> latestReadable() throws IOException {
-    return numbers().stream()
-        .sorted(Comparator.reverseOrder())
-        .flatMap(number -> readIfPossible(indexFile(number)).stream())
-        .findFirst()
-        .or(() -> readIfPossible(directory.resolve(PENDING)));
+  public List<BackupIndex> earlier() throws IOException {
+    Stream<BackupIndex> latest =
+        numbers().stream()
+            .sorted(Comparator.reverseOrder())
+            .map(this::indexFile)
+            .flatMap(file -> readIfPossible(file).or(() -> readIfPossible(copyOf(file))).stream())
+            .limit(1);
+    return Stream.concat(readIfPossible(directory.resolve(PENDING)).stream(), latest).toList();
   }
 
   private static Optional<BackupIndex> readIfPossible(Path file) {
@@ -158,6 +176,7 @@ public final class BackupDirectory implements BackupSource, BackupTarget {
   public int complete(BackupIndex index) throws IOException {
     int number = numbers().stream().max(Integer::compare).orElse(0) + 1;
     savePending(index);
+    PrivateFiles.replace(copyOf(indexFile(number)), index::writeTo);
     Files.move(directory.resolve(PENDING), indexFile(number), StandardCopyOption.ATOMIC_MOVE);
     DurableFiles.syncFolder(directory);
     return number;
@@ -179,7 +198,12 @@ public final class BackupDirectory implements BackupSource, BackupTarget {
     try {
       long[] used = {};
       for (Path file : list(directory, PREFIX + "\\d+|" + PENDING)) {
-        used = withHashPrefixesOf(BackupIndex.read(file), used);
+        used = withHashPrefixesOf(readEither(file), used);
+      }
+      for (Path copy : list(directory, PREFIX + "\\d+" + Pattern.quote(COPY))) {
+        if (Files.notExists(copy.resolveSibling(copy.getFileName().toString().replace(COPY, "")))) {
+          Files.delete(copy);
+        }
       }
       chunks.retain(used);
     } catch (IOException e) {
@@ -191,8 +215,7 @@ public final class BackupDirectory implements BackupSource, BackupTarget {
   private static long[] withHashPrefixesOf(BackupIndex index, long[] known) {
     LongStream added =
         index
-            .files()
-            .flatMap(file -> file.chunks().stream())
+            .chunks()
             .mapToLong(StoredFile.Chunk::hash0)
             .filter(prefix -> Arrays.binarySearch(known, prefix) < 0);
     long[] all = LongStream.concat(Arrays.stream(known), added).toArray();

@@ -26,10 +26,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The table of contents of one backup, and its text format. */
-public record BackupIndex(UUID clusterId, List<NodeBackup> nodes) {
+/**
+ * The table of contents of one backup, and its text format.
+ *
+ * @param stripes none before version 0.6.0; their members are chunks of the files
+ */
+public record BackupIndex(UUID clusterId, List<NodeBackup> nodes, List<Stripe> stripes) {
   private static final String VERSION = "version 1";
   private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
+
+  public BackupIndex(UUID clusterId, List<NodeBackup> nodes) {
+    this(clusterId, nodes, List.of());
+  }
 
   /** Returns the time before which every acknowledged write is in the backup, in the local zone. */
   public String startTime() {
@@ -48,6 +56,12 @@ public record BackupIndex(UUID clusterId, List<NodeBackup> nodes) {
 
   public Stream<StoredFile> files() {
     return nodes.stream().flatMap(node -> node.files().values().stream());
+  }
+
+  /** Returns the chunks of all files, and the parities. */
+  public Stream<Chunk> chunks() {
+    return Stream.concat(
+        files().flatMap(file -> file.chunks().stream()), stripes.stream().map(Stripe::parity));
   }
 
   /** Writes the index, and holds only one line of it in memory. */
@@ -72,6 +86,19 @@ public record BackupIndex(UUID clusterId, List<NodeBackup> nodes) {
         String crc32c = Integer.toHexString(file.crc32c());
         text.line(line(chunkFields(file), "file", escape(entry.getKey()), crc32c));
       }
+    }
+    text.seal();
+    if (!stripes.isEmpty()) {
+      writeStripes(text);
+    }
+  }
+
+  /** Earlier versions stop reading at the first checksum, which precedes these lines. */
+  private void writeStripes(ChecksummedText.Writer text) throws IOException {
+    var all = new ChunkSet(files());
+    for (Stripe stripe : stripes) {
+      List<Integer> members = stripe.members().stream().map(all::numberOf).toList();
+      text.line(line(members, "stripe", stripe.parity().hash(), stripe.parity().lengthBytes()));
     }
     text.seal();
   }
@@ -114,10 +141,30 @@ public record BackupIndex(UUID clusterId, List<NodeBackup> nodes) {
       for (String line = nextLine(in); !ChecksummedText.isChecksumLine(line); line = nextLine(in)) {
         parse(line.split(" ", -1), nodes);
       }
-      return new BackupIndex(clusterId, nodes);
+      return new BackupIndex(clusterId, nodes, readStripes(in, new BackupIndex(clusterId, nodes)));
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
       throw new DamagedBackupException(place + " was truncated or altered: " + e.getMessage());
     }
+  }
+
+  private static List<Stripe> readStripes(BufferedReader in, BackupIndex index) throws IOException {
+    String line = in.readLine();
+    if (line == null) {
+      return List.of();
+    }
+    var all = new ChunkSet(index.files());
+    List<Stripe> stripes = new ArrayList<>();
+    for (; !ChecksummedText.isChecksumLine(line); line = nextLine(in)) {
+      String[] fields = line.split(" ", -1);
+      stripes.add(
+          new Stripe(
+              parseChunk(fields, 1),
+              Arrays.stream(fields, 3, fields.length)
+                  .map(Integer::valueOf)
+                  .map(all::get)
+                  .toList()));
+    }
+    return stripes;
   }
 
   private static String nextLine(BufferedReader in) throws IOException {
@@ -175,11 +222,15 @@ public record BackupIndex(UUID clusterId, List<NodeBackup> nodes) {
   private static StoredFile parseFile(String[] fields) {
     List<Chunk> chunks = new ArrayList<>();
     for (int i = 3; i < fields.length; i += 2) {
-      if (!HASH.matcher(fields[i]).matches()) {
-        throw new IllegalArgumentException("invalid hash " + fields[i]);
-      }
-      chunks.add(Chunk.of(HexFormat.of().parseHex(fields[i]), Integer.parseInt(fields[i + 1])));
+      chunks.add(parseChunk(fields, i));
     }
     return new StoredFile(Integer.parseUnsignedInt(fields[2], 16), List.copyOf(chunks));
+  }
+
+  private static Chunk parseChunk(String[] fields, int at) {
+    if (!HASH.matcher(fields[at]).matches()) {
+      throw new IllegalArgumentException("invalid hash " + fields[at]);
+    }
+    return Chunk.of(HexFormat.of().parseHex(fields[at]), Integer.parseInt(fields[at + 1]));
   }
 }

@@ -3,6 +3,7 @@ package io.sluice.maintenance.store;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /** The complete backups of one cluster. */
 public interface BackupSource extends Closeable {
@@ -14,6 +15,9 @@ public interface BackupSource extends Closeable {
 
   /** Reads the index of a backup. */
   BackupIndex index(int number) throws IOException;
+
+  /** Describes the damage of one of the two copies of a readable index. */
+  Optional<String> indexDamage(int number) throws IOException;
 
   /** Returns whether the retention has removed a backup since this source was opened. */
   default boolean wasRemoved(int number) throws IOException {

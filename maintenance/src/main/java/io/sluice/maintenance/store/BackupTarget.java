@@ -11,8 +11,11 @@ public interface BackupTarget {
   /** Returns the nodes that have been copied for the next backup. */
   List<NodeBackup> pending();
 
-  /** Returns recent copies, whose sealed files need not be read again. */
-  List<NodeBackup> earlier() throws IOException;
+  /**
+   * Returns the pending index and then the latest complete one, where they exist. Their sealed
+   * files need not be read again.
+   */
+  List<BackupIndex> earlier() throws IOException;
 
   /** Saves the nodes that have been copied so far. */
   void savePending(BackupIndex index) throws IOException;

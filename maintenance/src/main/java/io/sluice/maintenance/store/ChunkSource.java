@@ -6,7 +6,6 @@ import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.util.function.LongConsumer;
 
 /** Provides the content of the files in a backup. */
 public interface ChunkSource {
@@ -18,15 +17,13 @@ public interface ChunkSource {
    */
   byte[] read(Chunk chunk, String name) throws IOException;
 
-  /** Writes a file that only its owner can read, syncs it, and reports the length of each chunk. */
-  default void extract(StoredFile file, String name, Path target, LongConsumer progress)
-      throws IOException {
+  /** Writes a file that only its owner can read, and syncs it. */
+  default void extract(StoredFile file, String name, Path target) throws IOException {
     PrivateFiles.createDirectories(target.getParent());
     try (FileChannel channel = PrivateFiles.create(target)) {
       OutputStream out = Channels.newOutputStream(channel);
       for (Chunk chunk : file.chunks()) {
         out.write(read(chunk, name));
-        progress.accept(chunk.lengthBytes());
       }
       channel.force(true);
     }

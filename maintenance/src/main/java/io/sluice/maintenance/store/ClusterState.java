@@ -8,10 +8,12 @@ import io.sluice.confignode.raft.StoredMetadata;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -22,6 +24,8 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Combines the copies of a cluster's nodes into one state.
@@ -30,6 +34,7 @@ import java.util.regex.Pattern;
  * back to different moments. One copy of each log is therefore chosen for all its members.
  */
 public final class ClusterState {
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterState.class);
   private static final String DATA = Parameters.DN_DATA_DIR.key();
 
   private final List<NodeBackup> nodes;
@@ -37,19 +42,45 @@ public final class ClusterState {
   private final NodeBackup metadataSource;
   private final ClusterImage metadata;
 
-  /** Reads the metadata of a backup that has at least one ConfigNode. */
-  public ClusterState(BackupIndex index, ChunkStore chunks) throws IOException {
+  /**
+   * Reads the metadata of a backup that has at least one ConfigNode. If the most up-to-date copy is
+   * damaged, it uses the next one.
+   */
+  public ClusterState(BackupIndex index, ChunkSource chunks) throws IOException {
     UUID clusterId = index.clusterId();
     this.nodes = index.nodes();
     this.metadataLog = Parameters.CN_SYSTEM_DIR.key() + "/raft/" + clusterId;
-    this.metadataSource =
-        mostUpToDate(nodes.stream().filter(NodeBackup::hasConfigNode).toList(), clusterId);
+    List<NodeBackup> copies =
+        new ArrayList<>(nodes.stream().filter(node -> node.logs().containsKey(clusterId)).toList());
+    ClusterImage image = null;
+    while (image == null) {
+      NodeBackup copy = mostUpToDate(copies, clusterId);
+      try {
+        image = read(copy, chunks);
+      } catch (DamagedBackupException e) {
+        copies.removeIf(other -> other.configNodeId() == copy.configNodeId());
+        if (copies.isEmpty()) {
+          throw e;
+        }
+        LOG.warn("{} The copy of another ConfigNode is used.", e.detail());
+      }
+    }
+    this.metadataSource = mostUpToDate(copies, clusterId);
+    this.metadata = image;
+  }
+
+  private ClusterImage read(NodeBackup copy, ChunkSource chunks) throws IOException {
     Path scratch = Files.createTempDirectory("sluice-metadata");
     try {
-      for (var file : NodeBackup.below(metadataSource.files(), metadataLog).entrySet()) {
-        chunks.extract(file.getValue(), file.getKey(), scratch.resolve(file.getKey()), bytes -> {});
+      for (var file : NodeBackup.below(copy.files(), metadataLog).entrySet()) {
+        // Only the name of a snapshot's checksum matters here, and the vote does not.
+        boolean needed = !file.getKey().matches(".*(/raft-meta[^/]*|\\.md5)");
+        chunks.extract(
+            needed ? file.getValue() : new StoredFile(0, List.of()),
+            file.getKey(),
+            scratch.resolve(file.getKey()));
       }
-      this.metadata = new StoredMetadata(scratch.resolve(metadataLog)).image();
+      return new StoredMetadata(scratch.resolve(metadataLog)).image();
     } finally {
       DurableFiles.deleteTree(scratch);
     }
@@ -74,8 +105,12 @@ public final class ClusterState {
     return ids.stream().filter(id -> nodes.stream().noneMatch(node -> node.hasNode(id))).toList();
   }
 
-  /** Describes why the copies of the logs do not match the metadata, if they do not. */
-  public Optional<String> mismatch() {
+  /**
+   * Describes why the copies of the logs do not match the metadata, if they do not.
+   *
+   * @param omitted the nodes that were not copied
+   */
+  public Optional<String> mismatch(Set<Integer> omitted) {
     if (metadata.unsettledPlacement().isPresent()) {
       return metadata.unsettledPlacement();
     }
@@ -93,6 +128,9 @@ public final class ClusterState {
       if (source.isEmpty() && !log.unconfirmed().containsAll(log.replicas())) {
         return Optional.of("log " + log.uuid() + " was created, moved or lost");
       }
+      if (!Collections.disjoint(omitted, log.replicas()) && !hasQuorum(log, omitted)) {
+        return Optional.of("log " + log.uuid() + " has too few intact replicas");
+      }
       if (source.isPresent() && hasRegionOfOtherLog(source.get(), log.uuid(), logOfRegion)) {
         return Optional.of("log " + log.uuid() + " was split");
       }
@@ -103,6 +141,14 @@ public final class ClusterState {
       }
     }
     return Optional.empty();
+  }
+
+  /** A quorum has every committed entry. A replica that was never created is known to be empty. */
+  private boolean hasQuorum(Region log, Set<Integer> omitted) {
+    Set<Integer> known = new HashSet<>(log.unconfirmed());
+    known.removeAll(omitted);
+    copiesOf(log).forEach(node -> known.add(node.dataNodeId()));
+    return log.majority(known);
   }
 
   /** A region that is in two logs would serve from both. */
@@ -116,8 +162,12 @@ public final class ClusterState {
         .anyMatch(region -> !logOfRegion.getOrDefault(region, log).equals(log));
   }
 
-  /** Returns the files that one of the nodes has in this state. */
-  public NavigableMap<String, StoredFile> filesOf(NodeBackup node) {
+  /**
+   * Returns the files that one of the nodes has in this state.
+   *
+   * @param allLogs whether it also gets the logs of the other DataNodes
+   */
+  public NavigableMap<String, StoredFile> filesOf(NodeBackup node, boolean allLogs) {
     NavigableMap<String, StoredFile> files = new TreeMap<>(node.files());
     if (node.hasConfigNode()) {
       NodeBackup.below(files, metadataLog).clear();
@@ -126,7 +176,7 @@ public final class ClusterState {
     NodeBackup.below(files, DATA).clear();
     for (Region log : logs()) {
       Optional<NodeBackup> source = sourceOf(log);
-      if (source.isPresent() && log.replicas().contains(node.dataNodeId())) {
+      if (source.isPresent() && (allLogs || log.replicas().contains(node.dataNodeId()))) {
         files.putAll(NodeBackup.below(source.get().files(), DATA + "/raft/" + log.uuid()));
         files.putAll(NodeBackup.below(source.get().files(), DATA + "/regions/" + log.uuid()));
       }
@@ -148,19 +198,23 @@ public final class ClusterState {
     return dropped;
   }
 
-  private List<Region> logs() {
+  /** Returns the logs that a restore of this state has. */
+  public List<Region> logs() {
     return metadata.databases().regions().values().stream()
         .filter(region -> region.log() == Region.OWN_LOG)
         .filter(region -> region.phase() != Region.Phase.DRAINING)
         .toList();
   }
 
+  private List<NodeBackup> copiesOf(Region log) {
+    return nodes.stream()
+        .filter(node -> log.replicas().contains(node.dataNodeId()))
+        .filter(node -> node.logs().containsKey(log.uuid()))
+        .toList();
+  }
+
   private Optional<NodeBackup> sourceOf(Region log) {
-    List<NodeBackup> copies =
-        nodes.stream()
-            .filter(node -> log.replicas().contains(node.dataNodeId()))
-            .filter(node -> node.logs().containsKey(log.uuid()))
-            .toList();
+    List<NodeBackup> copies = copiesOf(log);
     return copies.isEmpty()
         ? Optional.empty()
         : Optional.of(choose(copies, log.uuid(), log.replicas().size()));

@@ -7,8 +7,15 @@ import java.io.IOException;
  * damaged.
  */
 public final class DamagedBackupException extends IOException {
+  private static final String DAMAGED = "The backup is damaged. ";
+
   public DamagedBackupException(String detail) {
-    super("The backup is damaged. " + detail);
+    super(DAMAGED + detail);
+  }
+
+  /** Returns the sentence that names the damaged part. */
+  public String detail() {
+    return getMessage().substring(DAMAGED.length());
   }
 
   /** Describes the damage of the object at {@code place}, which belongs to a node's file. */

@@ -1,6 +1,7 @@
 package io.sluice.maintenance.store;
 
 import io.sluice.common.file.DurableFiles;
+import io.sluice.common.file.FileTrouble;
 import io.sluice.maintenance.store.StoredFile.Chunk;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,7 +36,7 @@ final class DirectoryChunks extends ChunkStore {
   }
 
   @Override
-  protected boolean contains(Chunk chunk) throws IOException {
+  public boolean contains(Chunk chunk) throws IOException {
     if (written.contains(chunk) || verified.contains(chunk)) {
       return true;
     }
@@ -44,7 +45,7 @@ final class DirectoryChunks extends ChunkStore {
         Files.exists(file)
             && Files.size(file) == chunk.lengthBytes()
             && (Files.getLastModifiedTime(file).compareTo(trustedUntil) <= 0
-                || Chunk.ofContent(Files.readAllBytes(file)).equals(chunk));
+                || chunk.matches(Files.readAllBytes(file)));
     if (intact) {
       verified.add(chunk);
     }
@@ -67,23 +68,26 @@ final class DirectoryChunks extends ChunkStore {
           "was truncated or altered: it has %d bytes instead of %d"
               .formatted(Files.size(file), chunk.lengthBytes());
     } else {
-      byte[] bytes = Files.readAllBytes(file);
-      if (Chunk.ofContent(bytes).equals(chunk)) {
-        return bytes;
+      try {
+        byte[] bytes = Files.readAllBytes(file);
+        if (chunk.matches(bytes)) {
+          return bytes;
+        }
+        damage = "was altered: it does not match its checksum";
+      } catch (IOException e) {
+        damage = "is unreadable (" + FileTrouble.textOf(e) + ")";
       }
-      damage = "was altered: it does not match its checksum";
+    }
+    // A file system that has gone away has lost nothing.
+    if (!Files.isDirectory(directory.getParent())) {
+      throw new IOException(directory.getParent() + " is no longer available. Mount it again.");
     }
     throw DamagedBackupException.ofChunk(file.toString(), name, damage);
   }
 
   @Override
-  public long writtenBytes(NodeBackup node) {
-    return node.files().values().stream()
-        .flatMap(file -> file.chunks().stream())
-        .filter(written::contains)
-        .distinct()
-        .mapToLong(Chunk::lengthBytes)
-        .sum();
+  public long writtenBytes(BackupIndex index) {
+    return index.chunks().filter(written::contains).distinct().mapToLong(Chunk::lengthBytes).sum();
   }
 
   /** Makes the names of all chunks durable, including those of an interrupted backup. */

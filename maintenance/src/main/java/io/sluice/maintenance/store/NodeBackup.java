@@ -1,10 +1,12 @@
 package io.sluice.maintenance.store;
 
+import io.sluice.common.config.Parameters;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /**
  * The files of one home directory.
@@ -48,7 +50,7 @@ public record NodeBackup(
     return id != NO_NODE && (id == configNodeId || id == dataNodeId);
   }
 
-  /** Adds the later copy of the ConfigNode in the same home to this copy of a DataNode. */
+  /** Combines this copy of a DataNode with that of a ConfigNode, whose files take precedence. */
   public NodeBackup and(NodeBackup configNode) {
     return new NodeBackup(
         configNode.configNodeId,
@@ -57,6 +59,34 @@ public record NodeBackup(
         union(directories, configNode.directories),
         union(logs, configNode.logs),
         union(files, configNode.files));
+  }
+
+  /** Returns the copy of one of the home's nodes, with the files that both share. */
+  public NodeBackup limitedTo(int id) {
+    boolean data = id == dataNodeId;
+    Predicate<String> other =
+        name ->
+            name.startsWith(data ? "cn_" : "dn_")
+                && !name.startsWith(Parameters.DN_FUNCTION_DIR.key());
+    NodeBackup copy =
+        new NodeBackup(
+            data ? NO_NODE : id,
+            data ? id : NO_NODE,
+            startedAtMs,
+            new TreeMap<>(directories),
+            logs,
+            new TreeMap<>(files));
+    copy.directories.keySet().removeIf(other);
+    copy.files.keySet().removeIf(other);
+    return copy;
+  }
+
+  /** Returns only the identity and the configuration, for a backup that began at this time. */
+  public NodeBackup withoutLogs(long atMs) {
+    NavigableMap<String, StoredFile> rest = new TreeMap<>(files);
+    below(rest, Parameters.DN_DATA_DIR.key()).clear();
+    below(rest, Parameters.CN_SYSTEM_DIR.key() + "/raft").clear();
+    return new NodeBackup(configNodeId, dataNodeId, atMs, directories, Map.of(), rest);
   }
 
   private static <K, V> NavigableMap<K, V> union(Map<K, V> older, Map<K, V> newer) {

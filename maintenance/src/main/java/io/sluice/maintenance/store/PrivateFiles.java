@@ -38,6 +38,14 @@ public final class PrivateFiles {
         mode("rw-------"));
   }
 
+  /** Opens a file for reading and writing, and creates it if necessary. */
+  public static FileChannel open(Path file) throws IOException {
+    return FileChannel.open(
+        file,
+        Set.of(StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE),
+        mode("rw-------"));
+  }
+
   /** Writes the content of a file. */
   interface Content {
     void writeTo(OutputStream out) throws IOException;

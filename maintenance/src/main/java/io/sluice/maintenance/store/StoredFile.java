@@ -30,6 +30,11 @@ public record StoredFile(int crc32c, List<Chunk> chunks) {
       return new Chunk(in.getLong(), in.getLong(), in.getLong(), in.getLong(), lengthBytes);
     }
 
+    /** Returns whether these bytes are the content. */
+    public boolean matches(byte[] bytes) {
+      return bytes.length == lengthBytes && ofContent(bytes).equals(this);
+    }
+
     /** Returns the hash in hexadecimal. */
     public String hash() {
       HexFormat hex = HexFormat.of();

@@ -93,9 +93,7 @@ class RegionCopyTest {
 
   private void assertReplays(RegionCopy copy, LogEntry load) throws IOException {
     for (Map.Entry<String, StoredFile> file : copy.files().entrySet()) {
-      backups
-          .chunks()
-          .extract(file.getValue(), file.getKey(), folder.resolve(file.getKey()), bytes -> {});
+      backups.chunks().extract(file.getValue(), file.getKey(), folder.resolve(file.getKey()));
     }
     try (RegionStore restored = open("copy")) {
       assertThat(restored.apply(1, 1, load, null)).isInstanceOf(ApplyResult.Applied.class);

@@ -25,8 +25,9 @@ final class MemoryStore implements ObjectStore {
   final Set<String> unreadable = new HashSet<>();
 
   @Override
-  public void list(ObjLongConsumer<String> visitor) {
+  public Optional<String> listPage(Optional<String> page, ObjLongConsumer<String> visitor) {
     objects.forEach((name, content) -> visitor.accept(name, content.length));
+    return Optional.empty();
   }
 
   @Override

@@ -7,13 +7,15 @@ import io.sluice.common.backup.BackupReport;
 import io.sluice.common.config.BackupRetention;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.maintenance.repository.core.BackupCatalog;
+import io.sluice.maintenance.restore.BackupCheck;
 import io.sluice.maintenance.store.BackupIndex;
 import io.sluice.maintenance.store.DamagedBackupException;
-import io.sluice.maintenance.store.FilledChunks;
 import io.sluice.maintenance.store.NodeBackup;
 import io.sluice.maintenance.store.StoredFile;
-import java.io.ByteArrayInputStream;
+import io.sluice.maintenance.store.StripeWriter;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -43,6 +45,7 @@ class RepositoryTest {
   private BackupCatalog.Owner owner = new BackupCatalog.Owner(CLUSTER, CLUSTER);
   private String keep = "2";
   private long nowMs;
+  private Descent.Recorded previous = new Descent.Recorded(0, 0);
   private Path keyFile;
   private Repository repository;
 
@@ -60,7 +63,7 @@ class RepositoryTest {
     backUp("cd");
     assertThat(contents()).containsExactly("bc", "cd");
     assertThat(store.names("chunks/")).hasSize(3);
-    assertThat(store.names("indexes/")).hasSize(2);
+    assertThat(store.names("indexes/")).hasSize(4);
 
     keep = "1";
     begin(0).close();
@@ -72,8 +75,8 @@ class RepositoryTest {
     backUp("x");
     backUp("a");
     Map<String, byte[]> before = Map.copyOf(store.objects);
-    // Two writes of the catalog, three chunks, the index and the commit.
-    for (int changes = 1; changes <= 7; changes++) {
+    // Two writes of the catalog, three chunks, the index twice, and the commit.
+    for (int changes = 1; changes <= 8; changes++) {
       store.objects.clear();
       store.objects.putAll(before);
       store.changesLeft = changes;
@@ -139,7 +142,7 @@ class RepositoryTest {
     }
     assertThat(backUp("ab").damage()).isEmpty();
     store.objects.remove(store.names("chunks/").get(0));
-    assertThat(backUp("c").damage()).contains("backups [6] cannot be restored");
+    assertThat(backUp("c").damage()).contains("backups [6] are damaged");
   }
 
   @Test
@@ -151,30 +154,67 @@ class RepositoryTest {
   }
 
   @Test
-  void aRestoreThatAcceptsDamageGetsTheOtherChunks() throws IOException {
-    backUp("b");
-    String lost = store.names("chunks/").get(0);
-    backUp("abc");
-    store.objects.remove(lost);
-    try (var reader = new RepositoryReader(repository)) {
-      List<String> warnings = new ArrayList<>();
-      Path restored = folder.resolve("restored");
-      new FilledChunks(reader.chunks(), warnings::add)
-          .extract(reader.index(2).files().findFirst().orElseThrow(), FILE, restored, bytes -> {});
-      assertThat(restored).content(StandardCharsets.ISO_8859_1).matches("a{100}\\xFF{100}c{100}");
-      assertThat(warnings).singleElement().asString().contains(FILE);
+  void anUnreadableIndexKeepsItsChunks() throws IOException {
+    backUp("a");
+    List<byte[]> copies = store.names("indexes/").stream().map(store.objects::get).toList();
+    copies.forEach(index -> index[25] ^= 1);
+    DurableFiles.deleteTree(folder.resolve("cache"));
+
+    assertThat(backUp("b").damage()).contains("[1]");
+    copies.forEach(index -> index[25] ^= 1);
+    assertThat(contents()).containsExactly("a", "b");
+  }
+
+  @Test
+  void anyOneObjectOfAnEarlierBackupIsReplaced() throws IOException {
+    for (int object = 0; object < 5; object++) {
+      keep = "1";
+      try (RepositoryRun run = begin(0)) {
+        run.complete(
+            new StripeWriter(run.chunks()).protect(copy(run, "ab"), List.of(), run.chunks()));
+      }
+      List<String> names = store.names("").stream().filter(name -> name.contains("/")).toList();
+      assertThat(names).hasSize(5);
+      store.objects.get(names.get(object))[25] ^= 1;
+      keep = "2";
+
+      assertThat(backUp("c").damage()).contains("1 of the objects", "intact again");
+
+      try (var reader = new RepositoryReader(repository)) {
+        BackupCheck.run(
+            reader,
+            /* quick= */ false,
+            new PrintStream(new ByteArrayOutputStream(), false, StandardCharsets.UTF_8));
+      }
+      assertThat(contents()).containsExactly("ab", "c");
     }
   }
 
   @Test
-  void anUnreadableIndexKeepsItsChunks() throws IOException {
+  void eitherCopyOfAnIndexSuffices() throws IOException {
     backUp("a");
-    byte[] index = store.objects.get(store.names("indexes/").get(0));
-    index[25] ^= 1;
-    DurableFiles.deleteTree(folder.resolve("cache"));
-    assertThat(backUp("b").damage()).contains("[1]");
-    index[25] ^= 1;
-    assertThat(contents()).containsExactly("a", "b");
+    for (String name : store.names("indexes/")) {
+      store.unreadable.add(name);
+      assertThat(contents()).containsExactly("a");
+      store.unreadable.clear();
+      byte[] removed = store.objects.remove(name);
+      assertThat(contents()).containsExactly("a");
+      store.objects.put(name, removed);
+    }
+  }
+
+  @Test
+  void aConfigNodeThatWasOmittedIsNoOlderCopy() throws IOException {
+    nowMs = 1_000;
+    backUp("a");
+    nowMs = 2_000;
+    backUp("b");
+    new Descent(folder).write(1_000);
+
+    previous = new Descent.Recorded(1, 990);
+    assertRefused("older than backup 2");
+    previous = new Descent.Recorded(2, 1_990);
+    assertThat(backUp("c").number()).isEqualTo(3);
   }
 
   @Test
@@ -287,6 +327,7 @@ class RepositoryTest {
         new RepositoryRun.Terms(
             owner,
             attempt,
+            previous,
             BackupRetention.parse(keep),
             new RegularCheck(Duration.ofHours(1), Duration.ofDays(30)),
             folder.resolve("cache"),
@@ -295,10 +336,13 @@ class RepositoryTest {
   }
 
   private BackupIndex copy(RepositoryRun run, String letters) throws IOException {
-    byte[] content =
-        letters.replaceAll("[a-z]", "$0".repeat(CHUNK_BYTES)).getBytes(StandardCharsets.US_ASCII);
-    StoredFile file =
-        run.chunks().add(new ByteArrayInputStream(content), Long.MAX_VALUE, CHUNK_BYTES);
+    List<StoredFile.Chunk> chunks = new ArrayList<>();
+    for (int i = 0; i < letters.length(); i++) {
+      byte[] content =
+          letters.substring(i, i + 1).repeat(CHUNK_BYTES).getBytes(StandardCharsets.US_ASCII);
+      chunks.add(run.chunks().add(content));
+    }
+    var file = new StoredFile(0, chunks);
     return new BackupIndex(
         CLUSTER,
         List.of(
@@ -320,11 +364,7 @@ class RepositoryTest {
       for (int number : reader.numbers()) {
         reader
             .chunks()
-            .extract(
-                reader.index(number).files().findFirst().orElseThrow(),
-                FILE,
-                restored,
-                bytes -> {});
+            .extract(reader.index(number).files().findFirst().orElseThrow(), FILE, restored);
         contents.add(
             Files.readString(restored).replaceAll("(.)\\1{" + (CHUNK_BYTES - 1) + "}", "$1"));
       }

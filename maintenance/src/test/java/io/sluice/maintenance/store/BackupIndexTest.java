@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.sluice.common.file.ChecksummedText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -38,6 +39,21 @@ class BackupIndexTest {
 
     assertThat(index.sizeBytes()).isEqualTo(4_194_311);
     ByteArrayOutputStream written = new ByteArrayOutputStream();
+    index.writeTo(written);
+    assertThat(written.toByteArray()).isEqualTo(stored);
+  }
+
+  @Test
+  void stripesFollowTheChecksumAtWhichEarlierVersionsStop() throws IOException {
+    String first = new String(ChecksummedText.seal(OF_VERSION_0_3_0), StandardCharsets.UTF_8);
+    byte[] stored = ChecksummedText.seal(first + "stripe " + "a".repeat(64) + " 4194305 1 0\n");
+
+    BackupIndex index = BackupIndex.read(Files.write(folder.resolve("backup-1"), stored));
+
+    assertThat(index.stripes().get(0).members())
+        .extracting(StoredFile.Chunk::lengthBytes)
+        .containsExactly(7, 4_194_304);
+    var written = new ByteArrayOutputStream();
     index.writeTo(written);
     assertThat(written.toByteArray()).isEqualTo(stored);
   }

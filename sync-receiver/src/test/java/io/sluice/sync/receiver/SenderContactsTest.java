@@ -158,6 +158,20 @@ class SenderContactsTest {
   }
 
   @Test
+  void aNodeThatMayHaveMissedABackupAnswersNoHeartbeat() throws IOException {
+    try (RawSender sender = greeted(Opening.OURS)) {
+      assertThat(sender.say(INTRODUCTION).say(HEARTBEAT).hear())
+          .isInstanceOf(Frame.HeartbeatAck.class);
+      cluster.missedBackup = true;
+
+      assertThat(sender.say(HEARTBEAT).hearAny())
+          .isInstanceOfSatisfying(
+              Frame.Refused.class,
+              refusal -> assertThat(refusal.code()).isEqualTo(Refusal.UNAVAILABLE));
+    }
+  }
+
+  @Test
   void heartbeatsLeaveHalfOfTheConnectionsToDataAndCarryNone() throws IOException {
     try (RawSender first = greeted(Opening.OURS);
         RawSender second = greeted(Opening.OURS)) {

@@ -87,7 +87,7 @@ public sealed interface NodeCommand extends Command {
     public List<MetadataRecord> decide(ClusterImage image, long nowMs) throws StatusException {
       checkCluster(image, clusterName, clusterId);
       for (DataNodeMember known : image.nodes().dataNodes().values()) {
-        if (known.id() == node.id() || !clashes(known)) {
+        if (known.id() == node.id() || !node.sharesAddressWith(known)) {
           continue;
         }
         boolean holdsRegions =
@@ -115,18 +115,23 @@ public sealed interface NodeCommand extends Command {
       return known.equals(node) ? List.of() : List.of(new MetadataRecord.DataNodeSet(node));
     }
 
-    private boolean clashes(DataNodeMember known) {
-      // Nodes on different hosts may all listen on, or advertise, the wildcard address.
-      boolean wildcard = List.of("0.0.0.0", "::").contains(node.client().host());
-      return (known.client().equals(node.client()) && !wildcard)
-          || known.internal().equals(node.internal())
-          || known.regionRaft().equals(node.regionRaft());
-    }
-
     private boolean sameAddresses(DataNodeMember known) {
       return known.client().equals(node.client())
           && known.internal().equals(node.internal())
           && known.regionRaft().equals(node.regionRaft());
+    }
+  }
+
+  /**
+   * Frees the addresses of a DataNode for a member that has moved there. The former must register
+   * again before it serves.
+   */
+  record ReleaseAddresses(DataNodeMember former) implements NodeCommand {
+    @Override
+    public List<MetadataRecord> decide(ClusterImage image, long nowMs) {
+      return former.equals(image.nodes().dataNodes().get(former.id()))
+          ? List.of(new MetadataRecord.DataNodeSet(former.withUnknownHost()))
+          : List.of();
     }
   }
 

@@ -1,6 +1,7 @@
 package io.sluice.confignode.core.metadata;
 
 import io.sluice.common.config.HostPort;
+import java.util.List;
 
 /**
  * A registered DataNode.
@@ -10,4 +11,19 @@ import io.sluice.common.config.HostPort;
  * @param internal where its internal Thrift service listens
  * @param regionRaft where the Raft server of its regions listens
  */
-public record DataNodeMember(int id, HostPort client, HostPort internal, HostPort regionRaft) {}
+public record DataNodeMember(int id, HostPort client, HostPort internal, HostPort regionRaft) {
+  /** Returns whether the two nodes cannot both run. */
+  public boolean sharesAddressWith(DataNodeMember other) {
+    // Nodes on different hosts may all listen on, or advertise, the wildcard address.
+    boolean wildcard = List.of("0.0.0.0", "::").contains(client.host());
+    return (other.client.equals(client) && !wildcard)
+        || other.internal.equals(internal)
+        || other.regionRaft.equals(regionRaft);
+  }
+
+  /** Returns this node for the time until it registers its new addresses. */
+  public DataNodeMember withUnknownHost() {
+    return new DataNodeMember(
+        id, client.withUnknownHost(), internal.withUnknownHost(), regionRaft.withUnknownHost());
+  }
+}

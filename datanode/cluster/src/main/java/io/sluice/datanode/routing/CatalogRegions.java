@@ -66,6 +66,11 @@ public final class CatalogRegions implements ClusterRegions {
   }
 
   @Override
+  public long confirmedMsAgo() {
+    return cache.confirmedMsAgo();
+  }
+
+  @Override
   public ClusterFeatures features() {
     return cache.features().current();
   }

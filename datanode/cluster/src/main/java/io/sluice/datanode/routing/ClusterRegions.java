@@ -13,6 +13,9 @@ public interface ClusterRegions {
   /** This node's copy of the catalog, which may be slightly outdated. */
   Catalog catalog();
 
+  /** Returns the milliseconds since a ConfigNode said that {@link #catalog} is current. */
+  long confirmedMsAgo();
+
   /** Returns the features that every node of the cluster supports. */
   ClusterFeatures features();
 

@@ -22,6 +22,11 @@ public interface ForwardingRegions extends ClusterRegions {
   }
 
   @Override
+  default long confirmedMsAgo() {
+    return regions().confirmedMsAgo();
+  }
+
+  @Override
   default ClusterFeatures features() {
     return regions().features();
   }

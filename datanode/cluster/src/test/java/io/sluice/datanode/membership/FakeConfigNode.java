@@ -25,6 +25,7 @@ import io.sluice.common.rpc.EnrolReq;
 import io.sluice.common.rpc.IdentityResp;
 import io.sluice.common.rpc.JoinTokenInfo;
 import io.sluice.common.rpc.JoinTokensResp;
+import io.sluice.common.rpc.LocateResp;
 import io.sluice.common.rpc.NotificationCall;
 import io.sluice.common.rpc.NotificationsResp;
 import io.sluice.common.rpc.PipeDetailsResp;
@@ -264,6 +265,11 @@ public class FakeConfigNode implements ConfigNodeService.Iface {
   @Override
   public Status deleteDatabases(List<String> names, boolean force) {
     throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public LocateResp locate(String clusterId, Endpoint caller) {
+    return new LocateResp();
   }
 
   @Override

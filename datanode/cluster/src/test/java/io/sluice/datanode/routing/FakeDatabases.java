@@ -205,4 +205,9 @@ public class FakeDatabases implements ClusterRegions {
   public void refreshForDeletion(List<PathPattern> patterns) {
     refresh();
   }
+
+  @Override
+  public long confirmedMsAgo() {
+    return 0;
+  }
 }

@@ -2,7 +2,6 @@ package io.sluice.datanode.replication;
 
 import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.file.DurableFiles;
-import io.sluice.datanode.replication.group.LogRemedy;
 import io.sluice.datanode.replication.group.LogSalvage;
 import io.sluice.datanode.replication.raft.RaftGroups;
 import io.sluice.datanode.replication.replica.RegionStores;
@@ -44,7 +43,7 @@ final class LogReset {
   /** Resets the log if its signal file exists. The file is deleted last, so a crash repeats it. */
   void runIfRequested(UUID id, RegionMember self, ClusterFeatures features) throws IOException {
     Path folder = folders.folder(id);
-    Path signal = LogRemedy.resetSignal(folder);
+    Path signal = new RegionFolder(folder).resetSignal();
     if (!Files.exists(signal)) {
       return;
     }

@@ -13,7 +13,6 @@ import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.Source;
 import io.sluice.common.time.TimeRange;
-import io.sluice.datanode.replication.group.LogRemedy;
 import io.sluice.datanode.replication.group.SharedRegions;
 import io.sluice.datanode.replication.hosts.DirectPeers;
 import io.sluice.datanode.replication.hosts.HostCluster;
@@ -25,6 +24,7 @@ import io.sluice.storage.region.Writes;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.region.store.IncomingImage;
+import io.sluice.storage.region.store.RegionFolder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -363,14 +363,15 @@ class LogDisagreementTest {
     for (int start = 0; start < 2; start++) {
       RegionHost host = cluster.startNode(node).host;
       assertThat(host.failed()).containsOnlyKeys(id);
-      assertThat(host.failed().get(id)).contains(LogRemedy.resetSignal(logFolder(node)).toString());
+      assertThat(host.failed().get(id))
+          .contains(new RegionFolder(logFolder(node)).resetSignal().toString());
       assertThat(host.use(id.equals(log) ? flushed : id)).isEmpty();
       cluster.node(node).stop();
     }
   }
 
   private void reset(int node) throws Exception {
-    Path signal = Files.createFile(LogRemedy.resetSignal(logFolder(node)));
+    Path signal = Files.createFile(new RegionFolder(logFolder(node)).resetSignal());
     assertThat(cluster.startNode(node).host.failed()).isEmpty();
     assertThat(signal).doesNotExist();
   }

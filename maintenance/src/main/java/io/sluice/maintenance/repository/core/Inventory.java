@@ -83,7 +83,7 @@ public final class Inventory {
         .filter(
             name ->
                 name.kind() == ObjectName.Kind.INDEX
-                    ? !indexes.contains(name)
+                    ? !indexes.contains(name) && !indexes.contains(name.twin())
                     : !referenced.test(name.id()) || isReplaced(name))
         .toList();
   }

@@ -61,6 +61,11 @@ public record ObjectName(Kind kind, long id, long suffix, long run, int bytes)
     return new ObjectName(kind, id, suffix, writer, lengthBytes);
   }
 
+  /** Returns the name of the other copy of an index. */
+  public ObjectName twin() {
+    return new ObjectName(kind, id, suffix ^ 1, run, bytes);
+  }
+
   boolean hasContentOf(ObjectName other) {
     return kind == other.kind && id == other.id && suffix == other.suffix;
   }

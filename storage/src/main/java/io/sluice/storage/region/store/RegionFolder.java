@@ -216,4 +216,9 @@ public record RegionFolder(Path root) {
       }
     }
   }
+
+  /** The empty file that requests a reset of the log in this directory (ADR 35). */
+  public Path resetSignal() {
+    return root.resolve("reset-log");
+  }
 }

@@ -81,6 +81,10 @@ final class HeartbeatResponder {
       return new Frame.Refused(Refusal.PROTOCOL, "the INTRODUCTION names no pipe");
     }
     Frame.Refused missing = session.missingCredentials(sender.prefix());
+    if (missing == null && host.cluster().mayHaveMissedBackup()) {
+      // The sender would attribute its deliveries to a backup that does not have them.
+      return new Frame.Refused(Refusal.UNAVAILABLE, "this node cannot reach its ConfigNodes");
+    }
     return missing == null ? precision.refusal() : missing;
   }
 

@@ -77,6 +77,11 @@ public interface TargetCluster {
     return BackupRounds.NONE;
   }
 
+  /** Returns whether a backup may have begun that {@link #backups} lacks. Does not block. */
+  default boolean mayHaveMissedBackup() {
+    return false;
+  }
+
   /** Where the tags, attributes and aliases of a source go. */
   TargetProperties properties(Source source, String database);
 

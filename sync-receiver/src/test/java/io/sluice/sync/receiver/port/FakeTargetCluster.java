@@ -45,6 +45,8 @@ public final class FakeTargetCluster implements TargetCluster, ChangesetSplitter
   /** What {@link #history} lists. */
   public final List<StoredSeries> storedSeries = new CopyOnWriteArrayList<>();
 
+  public volatile boolean missedBackup;
+
   private final UUID clusterId = UUID.randomUUID();
   private final int regionsPerDatabase;
   private final Map<String, List<Region>> databases = new LinkedHashMap<>();
@@ -480,5 +482,10 @@ public final class FakeTargetCluster implements TargetCluster, ChangesetSplitter
   @Override
   public TargetUploads uploads() {
     throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public boolean mayHaveMissedBackup() {
+    return missedBackup;
   }
 }

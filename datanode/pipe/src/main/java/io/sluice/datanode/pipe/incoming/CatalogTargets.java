@@ -145,6 +145,13 @@ public final class CatalogTargets implements TargetCluster {
   }
 
   @Override
+  public boolean mayHaveMissedBackup() {
+    return regions.catalog().getDataNodesSize() > 1
+        && backups().isScheduled()
+        && regions.confirmedMsAgo() > BackupRounds.CONFIRMED_MS_MAX;
+  }
+
+  @Override
   public boolean acceptsRows() {
     return regions.features().supports(Feature.STREAMED_ROWS);
   }

@@ -3,8 +3,11 @@ package io.sluice.datanode.pipe.incoming;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.config.HostPort;
+import io.sluice.common.rpc.BackupRoundsInfo;
+import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.DataNodeLocation;
 import io.sluice.common.rpc.Endpoint;
+import io.sluice.common.sync.BackupRounds;
 import io.sluice.datanode.loopback.InProcessCluster;
 import io.sluice.datanode.pipe.PipeNode;
 import io.sluice.datanode.routing.ClusterRegions;
@@ -22,6 +25,7 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -93,6 +97,32 @@ class CatalogTargetsTest extends TargetContract {
             .map(host -> new DataNodeLocation().setClient(new Endpoint(host, 6667)))
             .toList();
     assertThat(CatalogTargets.named(nodes)).containsExactly(new HostPort("10.0.0.7", 6667));
+  }
+
+  @Test
+  void onlyAnUnconfirmedNodeAmongSeveralCanMissABackup() {
+    long late = BackupRounds.CONFIRMED_MS_MAX + 1;
+    String history = UUID.randomUUID().toString();
+
+    assertThat(mayHaveMissedBackup(2, history, late)).isTrue();
+    assertThat(mayHaveMissedBackup(2, history, late - 1)).isFalse();
+    assertThat(mayHaveMissedBackup(1, history, late)).isFalse();
+    assertThat(mayHaveMissedBackup(2, "", late)).isFalse();
+  }
+
+  private boolean mayHaveMissedBackup(int dataNodes, String history, long confirmedMsAgo) {
+    Catalog catalog =
+        new Catalog()
+            .setDataNodes(Collections.nCopies(dataNodes, new DataNodeLocation()))
+            .setBackups(new BackupRoundsInfo().setHistory(history).setBegun(1));
+    var regions =
+        (ClusterRegions)
+            Proxy.newProxyInstance(
+                ClusterRegions.class.getClassLoader(),
+                new Class<?>[] {ClusterRegions.class},
+                (proxy, method, arguments) ->
+                    method.getName().equals("catalog") ? catalog : confirmedMsAgo);
+    return new CatalogTargets(regions, null, () -> 0, folder, null).mayHaveMissedBackup();
   }
 
   /** Senders of new databases would take all threads from those whose databases are there. */

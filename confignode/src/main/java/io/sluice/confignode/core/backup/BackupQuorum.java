@@ -1,0 +1,38 @@
+package io.sluice.confignode.core.backup;
+
+import io.sluice.common.feature.Feature;
+import io.sluice.confignode.core.metadata.ClusterImage;
+import io.sluice.confignode.core.metadata.Region;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Decides whether a backup can do without some nodes. Every acknowledged write is on a quorum of
+ * its replicas, so one of the copies from any other quorum has it.
+ */
+public final class BackupQuorum {
+  private BackupQuorum() {}
+
+  /** Returns why the backup cannot, as a clause. */
+  public static Optional<String> obstacle(ClusterImage image, Set<Integer> omitted) {
+    if (omitted.isEmpty()) {
+      return Optional.empty();
+    }
+    if (image.featureLevel() < Feature.QUORUM_BACKUPS.level()) {
+      return Optional.of("a backup needs every node until all nodes are upgraded");
+    }
+    Set<Integer> dataNodes = new HashSet<>(image.nodes().dataNodes().keySet());
+    dataNodes.removeAll(omitted);
+    Set<Integer> configNodes = image.nodes().configNodes().keySet();
+    if (2 * configNodes.stream().filter(omitted::contains).count() >= configNodes.size()) {
+      return Optional.of("the ConfigNodes have no quorum");
+    }
+    return image.databases().regions().values().stream()
+        .filter(region -> !region.sharedLog() && region.phase() != Region.Phase.DRAINING)
+        .filter(region -> !region.majority(dataNodes))
+        .map(region -> "region " + region.id() + " of " + region.database() + " has no quorum")
+        .findFirst()
+        .or(() -> Optional.of("no DataNode is left").filter(text -> dataNodes.isEmpty()));
+  }
+}
