@@ -1034,9 +1034,8 @@ struct BackupJob {
   3: required BackupPart part
   /** The nodes without which the backup is complete. Since 0.6.0. */
   4: optional set<i32> omitted
-  /** The cluster's last complete backup, and when it began. Since 0.6.0. */
-  5: optional i32 previousNumber
-  6: optional i64 previousMs
+  /** The latest result of backupDescent among the ConfigNodes. Since 0.6.0. */
+  5: optional i64 descentMs
 }
 
 /** A success without a number means that the job is still running. */
@@ -1265,6 +1264,8 @@ service ConfigNodeService {
   BackupStatusResp getBackupStatus()
   /** Starts a job unless this node knows it, and waits briefly for its end. Since 0.5.0. */
   BackupJobResp runBackupJob(1: BackupJob job)
+  /** When the latest backup began that this ConfigNode was part of or restored from; 0 if unknown. Since 0.6.0. */
+  i64 backupDescent()
 
   Status createPipeSink(1: CreatePipeSinkReq req)
   Status dropPipeSink(1: string name)

@@ -59,7 +59,7 @@ record S3Store(S3Client client, String bucket, String prefix) implements ObjectS
     } catch (NoSuchKeyException e) {
       return Optional.empty();
     } catch (SdkException | UncheckedIOException e) {
-      throw failure("read from", e);
+      throw failure("read " + name + " from", e);
     }
   }
 

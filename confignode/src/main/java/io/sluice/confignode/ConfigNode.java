@@ -18,6 +18,7 @@ import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
 import io.sluice.confignode.core.statement.MilestoneListener;
 import io.sluice.confignode.raft.Decider;
+import io.sluice.confignode.raft.Descent;
 import io.sluice.confignode.raft.MetadataGroup;
 import io.sluice.confignode.raft.RaftOptions;
 import io.sluice.confignode.service.ConfigNodeHandler;
@@ -320,7 +321,8 @@ public final class ConfigNode implements AutoCloseable {
             group,
             leading::duties,
             new Variables(options.dataReplicationFactor(), options.diskSpaceWarningThreshold()),
-            configuration);
+            configuration,
+            new Descent(options.folder()));
     ConfigNodeMeters.register(registry, group, leading);
     decider.start();
     group.start();

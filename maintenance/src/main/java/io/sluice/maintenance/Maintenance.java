@@ -82,8 +82,7 @@ public record Maintenance(
                     "--part",
                     "--history",
                     "--attempt",
-                    "--previous-number",
-                    "--previous-ms",
+                    "--descent-ms",
                     "--omitted"));
         case "check-backup" -> check(new Arguments(words, "--from", "--key-file", "--quick"));
         case "restore" ->
@@ -157,8 +156,7 @@ public record Maintenance(
             Long.parseLong(arguments.required("--attempt")),
             BackupPart.valueOf(arguments.required("--part")));
     job.setOmitted(arguments.list("--omitted").map(Integer::valueOf).collect(Collectors.toSet()));
-    job.setPreviousNumber(arguments.number("--previous-number", 0).orElse(0));
-    arguments.list("--previous-ms").map(Long::valueOf).forEach(job::setPreviousMs);
+    arguments.list("--descent-ms").map(Long::valueOf).forEach(job::setDescentMs);
     target(arguments).runJob(node(arguments), job);
   }
 

@@ -166,6 +166,14 @@ class MaintenanceTest {
   }
 
   @Test
+  void backupsCanBeRestoredWithoutTheirLockFile() throws IOException {
+    backUp();
+    Files.delete(backups.resolve("sluice-backups.lock"));
+
+    assertThat(restore()).contains("Restored");
+  }
+
+  @Test
   void nextBackupReplacesDamagedChunks() throws IOException {
     backUp();
     for (Path chunk : files(backups.resolve("chunks"))) {

@@ -131,8 +131,7 @@ public final class BackupJobs {
             "--part=" + job.getPart(),
             "--history=" + job.getHistory(),
             "--attempt=" + job.getAttempt(),
-            "--previous-number=" + job.getPreviousNumber(),
-            "--previous-ms=" + job.getPreviousMs());
+            "--descent-ms=" + job.getDescentMs());
     if (job.getOmittedSize() > 0) {
       command
           .command()

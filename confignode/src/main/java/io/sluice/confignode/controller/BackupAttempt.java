@@ -1,5 +1,6 @@
 package io.sluice.confignode.controller;
 
+import io.sluice.common.feature.Feature;
 import io.sluice.common.net.InternalClients;
 import io.sluice.common.rpc.BackupJob;
 import io.sluice.common.rpc.BackupJobResp;
@@ -19,7 +20,6 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -43,7 +43,7 @@ final class BackupAttempt {
   private static final long POLL_MS = 500;
 
   private final ClusterImage image;
-  private final int leader;
+  private final NodeHealth health;
   private final UUID access;
   private final long startedAtMs;
   private final long attempt = new SecureRandom().nextLong();
@@ -56,13 +56,17 @@ final class BackupAttempt {
   /** Ends when the DataNodes that have missed the round no longer report the previous one. */
   private final Backoff announcement;
 
+  /** The copy of a ConfigNode that can complete the backup if all later ones are omitted. */
+  private Optional<Copy> copiedMetadata = Optional.empty();
+
+  private long descentMs;
   private long uploadedBytes;
   private int silentCalls;
   private boolean corrupt;
 
   /** How the leader reaches the nodes. */
   record Nodes(
-      int leader,
+      NodeHealth health,
       CatalogBroadcast broadcast,
       DataNodeCalls dataNodes,
       InternalClients<ConfigNodeService.Client> configNodes) {}
@@ -78,7 +82,7 @@ final class BackupAttempt {
       ClusterImage image, UUID access, long startedAtMs, Nodes nodes, MonotonicClock clock)
       throws IOException {
     this.image = image;
-    this.leader = nodes.leader;
+    this.health = nodes.health;
     this.access = access;
     this.startedAtMs = startedAtMs;
     boolean uninformed = addDataNodes(nodes);
@@ -110,12 +114,8 @@ final class BackupAttempt {
     return uninformed;
   }
 
-  /** The leader comes last, because the last copy completes the backup. */
   private void addConfigNodes(Nodes nodes) throws IOException {
-    for (ConfigNodeMember node :
-        image.nodes().configNodes().values().stream()
-            .sorted(Comparator.comparing(each -> each.id() == leader))
-            .toList()) {
+    for (ConfigNodeMember node : image.nodes().configNodes().values()) {
       var at = new Endpoint(node.internal().host(), node.internal().port());
       var copy =
           new Copy(
@@ -124,12 +124,20 @@ final class BackupAttempt {
               BackupPart.CONFIG_NODE,
               job -> nodes.configNodes.callFresh(at, client -> client.runBackupJob(job)));
       try {
-        nodes.configNodes.callFresh(at, ConfigNodeService.Client::runningSettings);
+        descentMs = Math.max(descentMs, nodes.configNodes.callFresh(at, this::askForDescent));
         copies.add(copy);
       } catch (TException e) {
         omitSilent(copy);
       }
     }
+  }
+
+  private long askForDescent(ConfigNodeService.Client client) throws TException {
+    if (image.featureLevel() >= Feature.QUORUM_BACKUPS.level()) {
+      return client.backupDescent();
+    }
+    client.runningSettings();
+    return 0;
   }
 
   /** Says what the attempt is doing. */
@@ -177,7 +185,7 @@ final class BackupAttempt {
     }
     uploadedBytes += answer.getUploadedBytes();
     if (!answer.getDamage().isEmpty()) {
-      damage.add(answer.getDamage());
+      damage.addAll(List.of(answer.getDamage().split("; ")));
     }
     if (answer.getCorruptFiles() > 0) {
       corrupt = true;
@@ -189,7 +197,11 @@ final class BackupAttempt {
       return Optional.of(
           new BackupsImage.Completed(
               image.backups().begun(),
-              corrupt ? image.backups().soundRound() : image.backups().begun(),
+              corrupt
+                      || !BackupQuorum.hasLeaders(
+                          image, omitted, health.leaders(image.databases().logs()))
+                  ? image.backups().soundRound()
+                  : image.backups().begun(),
               answer.getNumber(),
               startedAtMs,
               access,
@@ -203,17 +215,19 @@ final class BackupAttempt {
 
   private BackupJob job(BackupPart part) {
     UUID history = image.backups().history(image.identity().orElseThrow().clusterId());
-    var job = new BackupJob(history.toString(), attempt, part).setOmitted(Set.copyOf(omitted));
-    return image
-        .backups()
-        .last()
-        .map(last -> job.setPreviousNumber(last.number()).setPreviousMs(last.startedAtMs()))
-        .orElse(job);
+    return new BackupJob(history.toString(), attempt, part)
+        .setOmitted(Set.copyOf(omitted))
+        .setDescentMs(descentMs);
   }
 
   private void next() throws IOException {
     silentCalls = 0;
-    copies.remove();
+    Copy ended = copies.remove();
+    if (!omitted.contains(ended.id())) {
+      copiedMetadata = Optional.of(ended).filter(copy -> copy.part() == BackupPart.CONFIG_NODE);
+    } else if (copies.isEmpty()) {
+      copiedMetadata.ifPresent(copies::add);
+    }
     if (copies.isEmpty()) {
       throw new IOException(
           "A node has joined during the backup, or the nodes do not share one backup_target.");
@@ -240,8 +254,6 @@ final class BackupAttempt {
 
   private Optional<String> omit(Copy copy) {
     omitted.add(copy.id());
-    return copy.id() == leader
-        ? Optional.of("it is the leader")
-        : BackupQuorum.obstacle(image, omitted);
+    return BackupQuorum.obstacle(image, omitted);
   }
 }

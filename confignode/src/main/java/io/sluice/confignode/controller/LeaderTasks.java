@@ -195,7 +195,7 @@ public final class LeaderTasks implements AutoCloseable {
     this.changes = new RegionChanges(context, clock, options.leadPauseMs());
     this.splits = new LogSplits(context, wallClock);
     this.removals = new Removals(context);
-    this.backups = new ScheduledBackups(context, self, broadcast, options, clock, wallClock);
+    this.backups = new ScheduledBackups(context, broadcast, options, clock, wallClock);
     this.balancer =
         new Balancer(context, splits, backups::isActive, workers, wallClock, options.settings());
     this.members =

@@ -60,7 +60,6 @@ public final class ScheduledBackups implements AutoCloseable {
 
   ScheduledBackups(
       LeaderContext context,
-      int leader,
       CatalogBroadcast broadcast,
       LeaderTasks.Options options,
       MonotonicClock clock,
@@ -73,7 +72,7 @@ public final class ScheduledBackups implements AutoCloseable {
             options.tls(),
             options.callTimeoutMs(),
             options.callTimeoutMs());
-    this.nodes = new BackupAttempt.Nodes(leader, broadcast, context.calls(), configNodes);
+    this.nodes = new BackupAttempt.Nodes(context.health(), broadcast, context.calls(), configNodes);
     this.clock = clock;
     this.wallClock = wallClock;
   }
@@ -136,11 +135,11 @@ public final class ScheduledBackups implements AutoCloseable {
   }
 
   private Optional<String> obstacle(ClusterImage image) {
+    Set<Integer> up = context.health().up(image.nodes().dataNodes().keySet());
     // The ConfigNode of a standalone process starts before its DataNode.
-    return context.health().up(image.nodes().dataNodes().keySet()).stream()
-            .noneMatch(node -> context.health().report(node).isPresent())
+    return up.stream().noneMatch(node -> context.health().report(node).isPresent())
         ? Optional.of("no DataNode is running")
-        : image.unsettledPlacement();
+        : image.unsettledPlacement(node -> !up.contains(node));
   }
 
   private void attempt(String target, UUID access)

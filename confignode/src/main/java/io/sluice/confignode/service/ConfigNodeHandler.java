@@ -54,6 +54,7 @@ import io.sluice.confignode.core.command.TemplateCommand;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
 import io.sluice.confignode.core.metadata.Database;
 import io.sluice.confignode.core.metadata.SinkOptions;
+import io.sluice.confignode.raft.Descent;
 import io.sluice.confignode.raft.MetadataGroup;
 import io.sluice.confignode.raft.NotLeadingException;
 import io.sluice.confignode.thrift.ContinuousQueryConverter;
@@ -101,8 +102,9 @@ public final class ConfigNodeHandler extends PlacementCalls {
       MetadataGroup group,
       Supplier<Optional<LeaderTasks>> duties,
       Variables variables,
-      NodeConfiguration own) {
-    super(new LeaderCalls(group, duties), own, group);
+      NodeConfiguration own,
+      Descent descent) {
+    super(new LeaderCalls(group, duties), own, group, descent);
     this.self = self;
     this.group = group;
     this.registration = new Registration(group);

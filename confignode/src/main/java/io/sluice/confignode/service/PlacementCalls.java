@@ -9,6 +9,7 @@ import io.sluice.confignode.core.command.Command;
 import io.sluice.confignode.core.command.DatabaseCommand;
 import io.sluice.confignode.core.command.RegionCommand;
 import io.sluice.confignode.core.command.RemovalCommand;
+import io.sluice.confignode.raft.Descent;
 import io.sluice.confignode.raft.MetadataGroup;
 import java.util.List;
 import java.util.function.Function;
@@ -21,8 +22,9 @@ abstract class PlacementCalls extends BackupCalls {
           + " both of its replicas. Use 3 to tolerate the failure of one DataNode, or"
           + " use 1.";
 
-  PlacementCalls(LeaderCalls leading, NodeConfiguration own, MetadataGroup metadata) {
-    super(leading, own, metadata);
+  PlacementCalls(
+      LeaderCalls leading, NodeConfiguration own, MetadataGroup metadata, Descent descent) {
+    super(leading, own, metadata, descent);
   }
 
   @Override

@@ -9,13 +9,18 @@ import io.sluice.it.TestClusters;
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -76,6 +81,7 @@ class ClusterRestoreIT {
       sql.run("START BACKUP");
       assertThat(awaitBackup(sql, 3)).isEmpty();
       kill(failing);
+      deleteIdentityChunk(failing.get(1));
       await()
           .ignoreExceptions()
           .untilAsserted(() -> sql.run("INSERT INTO root.a.d(time, v) VALUES (2, 2)"));
@@ -101,6 +107,22 @@ class ClusterRestoreIT {
                 row.only("State").equals("OK")
                     && row.only("LastBackup").equals(Integer.toString(number)))
         .only("Message");
+  }
+
+  /** The next backup must rebuild it, or it cannot restore this node. */
+  private void deleteIdentityChunk(LocalNode node) throws Exception {
+    byte[] content =
+        Files.readAllBytes(node.home().resolve("data/datanode/system/system.properties"));
+    String secret = Files.readString(Path.of(key)).strip();
+    HexFormat hex = HexFormat.of();
+    Mac mac = Mac.getInstance("HmacSHA256");
+    mac.init(new SecretKeySpec(hex.parseHex(secret.substring(secret.length() - 64)), "HmacSHA256"));
+    String hash = hex.formatHex(MessageDigest.getInstance("SHA-256").digest(content));
+    String name =
+        hex.formatHex(mac.doFinal(("chunk " + hash).getBytes(StandardCharsets.UTF_8)), 0, 16);
+    try (Stream<Path> chunks = Files.walk(target.resolve("chunks"))) {
+      Files.delete(chunks.filter(file -> file.toString().contains(name)).findFirst().orElseThrow());
+    }
   }
 
   private void deleteLargestChunk() throws IOException {

@@ -3,18 +3,26 @@ package io.sluice.maintenance.backup;
 import io.sluice.maintenance.store.BackupIndex;
 import io.sluice.maintenance.store.ChunkStore;
 import io.sluice.maintenance.store.ClusterState;
+import io.sluice.maintenance.store.DamagedBackupException;
 import io.sluice.maintenance.store.NodeBackup;
+import io.sluice.maintenance.store.RedundantChunks;
 import io.sluice.maintenance.store.StoredFile;
+import io.sluice.maintenance.store.Stripe;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Completes a backup for which some nodes were down. Their identities and configurations come from
  * an earlier backup, so they can be restored like all others, with the logs of their peers.
  */
 record OmittedNodes(List<BackupIndex> earlier, ChunkStore chunks) {
+  private static final Logger LOG = LoggerFactory.getLogger(OmittedNodes.class);
+
   /** Returns the nodes of the index, and those of the cluster that only an earlier one has. */
   List<NodeBackup> addTo(BackupIndex index, ClusterState cluster) throws IOException {
     List<NodeBackup> nodes = new ArrayList<>(index.nodes());
@@ -24,7 +32,7 @@ record OmittedNodes(List<BackupIndex> earlier, ChunkStore chunks) {
       Optional<NodeBackup> home = homeOf(id);
       if (home.isPresent()) {
         NodeBackup node = home.get().limitedTo(id).withoutLogs(index.startedAtMs());
-        if (isStored(node)) {
+        if (ensureStored(node)) {
           add(node, home.get(), nodes);
         }
       }
@@ -40,13 +48,23 @@ record OmittedNodes(List<BackupIndex> earlier, ChunkStore chunks) {
         .reduce((pending, complete) -> complete);
   }
 
-  private boolean isStored(NodeBackup node) throws IOException {
-    for (StoredFile file : node.files().values()) {
-      if (!chunks.contains(file)) {
-        return false;
+  /** Stores again what the parity can rebuild. Returns false if something is lost. */
+  private boolean ensureStored(NodeBackup node) throws IOException {
+    List<Stripe> stripes = earlier.stream().flatMap(index -> index.stripes().stream()).toList();
+    var source = new RedundantChunks(chunks, stripes, damage -> {});
+    try {
+      for (Map.Entry<String, StoredFile> file : node.files().entrySet()) {
+        for (StoredFile.Chunk chunk : file.getValue().chunks()) {
+          if (!chunks.contains(chunk)) {
+            chunks.add(source.read(chunk, file.getKey()));
+          }
+        }
       }
+      return true;
+    } catch (DamagedBackupException e) {
+      LOG.warn("The backup cannot restore {}. {}", node.nodeNames(), e.detail());
+      return false;
     }
-    return true;
   }
 
   private static void add(NodeBackup node, NodeBackup home, List<NodeBackup> nodes) {

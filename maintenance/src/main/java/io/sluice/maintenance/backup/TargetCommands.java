@@ -11,13 +11,13 @@ import io.sluice.common.time.WallClock;
 import io.sluice.confignode.core.command.KeepAccess;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.MetadataRecord;
+import io.sluice.confignode.raft.Descent;
 import io.sluice.confignode.raft.KeptAccessFile;
 import io.sluice.confignode.raft.StoredMetadata;
 import io.sluice.maintenance.home.NodeHome;
 import io.sluice.maintenance.objects.DirectoryStore;
 import io.sluice.maintenance.objects.ObjectStore;
 import io.sluice.maintenance.repository.BackupKey;
-import io.sluice.maintenance.repository.Descent;
 import io.sluice.maintenance.repository.Ownership;
 import io.sluice.maintenance.repository.RegularCheck;
 import io.sluice.maintenance.repository.Repository;
@@ -172,7 +172,7 @@ public record TargetCommands(Settings settings, Path conf, PrintStream out) {
         new RepositoryRun.Terms(
             new BackupCatalog.Owner(home.clusterId(), UUID.fromString(job.getHistory())),
             job.getAttempt(),
-            new Descent.Recorded(job.getPreviousNumber(), job.getPreviousMs()),
+            job.getDescentMs(),
             settings.get(BackupParameters.KEEP),
             new RegularCheck(
                 settings.get(BackupParameters.INTERVAL),

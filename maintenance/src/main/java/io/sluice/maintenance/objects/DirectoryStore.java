@@ -6,6 +6,7 @@ import io.sluice.maintenance.store.PrivateFiles;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -58,6 +59,12 @@ public record DirectoryStore(Path root) implements ObjectStore {
     } catch (NoSuchFileException e) {
       requireRoot();
       return Optional.empty();
+    } catch (AccessDeniedException e) {
+      throw e;
+    } catch (IOException e) {
+      // A network file system reports its outages in this way.
+      throw new StoreUnavailableException(
+          "Cannot read " + root.resolve(name) + ": " + FileTrouble.textOf(e) + ".", false, e);
     }
   }
 
@@ -124,10 +131,12 @@ public record DirectoryStore(Path root) implements ObjectStore {
 
   private void requireRoot() throws IOException {
     if (!Files.isDirectory(root)) {
-      throw new IOException(
+      throw new StoreUnavailableException(
           "The directory "
               + root
-              + " does not exist. Mount it, or create it with sluice backup --init.");
+              + " does not exist. Mount it, or create it with sluice backup --init.",
+          false,
+          null);
     }
   }
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
@@ -104,11 +105,21 @@ public final class PatientStore implements ObjectStore {
     var outage = new Outage();
     Backoff retries = Backoff.endless(pauseMsMax / 4);
     long failingSinceMs = clock.nowMs();
+    boolean seemsMissing = false;
     for (int failures = 0; !unreadable.contains(name); ) {
       try {
         Optional<Versioned> object = store.getVersioned(name);
         hasAnswered = true;
-        return object;
+        if (object.isPresent() || seemsMissing) {
+          return object;
+        }
+        // The store must also work between two answers that the object is missing.
+        Optional<IOException> general =
+            probeOtherThan(name).filter(StoreUnavailableException.class::isInstance);
+        seemsMissing = general.isEmpty();
+        if (general.isPresent()) {
+          outage.await(general.get());
+        }
       } catch (IOException e) {
         long probedAtMs = clock.nowMs();
         Optional<IOException> general = probeOtherThan(name);
@@ -125,6 +136,10 @@ public final class PatientStore implements ObjectStore {
     return Optional.empty();
   }
 
+  private synchronized List<Listed> probesOtherThan(String name) {
+    return probes.stream().filter(probe -> !probe.name.equals(name)).toList();
+  }
+
   private boolean isPermanent(IOException failure, int failures, long elapsedMs) {
     long enoughMs = UNREADABLE_PAUSES * pauseMsMax;
     if (failure instanceof StoreUnavailableException && elapsedMs < 3 * enoughMs) {
@@ -135,26 +150,34 @@ public final class PatientStore implements ObjectStore {
 
   /** Returns why the store does not deliver other objects either, if it does not. */
   private Optional<IOException> probeOtherThan(String name) {
-    List<Listed> others;
-    synchronized (this) {
-      others = probes.stream().filter(probe -> !probe.name.equals(name)).toList();
-    }
+    List<Listed> others = probesOtherThan(name);
     Optional<IOException> failure = Optional.empty();
-    for (int i = 0; i < Math.max(1, others.size()); i++) {
+    for (Listed probe : others) {
       try {
-        if (others.isEmpty()) {
-          store.listPage(Optional.empty(), (other, bytes) -> {});
-        } else {
-          store.get(others.get(i).name);
+        if (store.get(probe.name).isPresent()) {
+          return Optional.empty();
         }
-        hasAnswered = true;
-        return Optional.empty();
       } catch (IOException e) {
         failure =
             failure.filter(StoreUnavailableException.class::isInstance).or(() -> Optional.of(e));
       }
     }
-    return failure;
+    return failure.or(this::probeListing);
+  }
+
+  /** An empty mount point lacks every object, but has lost none. */
+  private Optional<IOException> probeListing() {
+    var found = new AtomicBoolean();
+    try {
+      store.listPage(Optional.empty(), (name, bytes) -> found.set(true));
+    } catch (IOException e) {
+      return Optional.of(e);
+    }
+    hasAnswered = true;
+    return found.get() || probesOtherThan("").isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new StoreUnavailableException(this + " has become empty. Mount it again.", true, null));
   }
 
   /** The time for which one read waits for the store. */

@@ -1,5 +1,6 @@
 package io.sluice.maintenance.repository;
 
+import io.sluice.confignode.raft.Descent;
 import io.sluice.maintenance.repository.core.BackupCatalog;
 import java.io.IOException;
 import java.time.Instant;
@@ -73,7 +74,7 @@ public final class Ownership {
     if (!later.isEmpty()) {
       BackupCatalog.Entry latest = later.get(later.size() - 1);
       throw new IOException(
-          "This copy is older than backup %d in %s. It lacks the writes from %s to %s, which are in %d later backup(s), and the edges may have freed them. Restore that backup instead. To continue without these writes, run sluice backup --take-over --accept-loss."
+          "This copy is older than backup %d in %s. It lacks the writes from %s to %s, which are in %d later backup(s), and the edges may have freed them. If that backup is of the cluster in production, restore it instead. To continue without its writes, run sluice backup --take-over --accept-loss."
               .formatted(
                   latest.number(),
                   repository.store(),

@@ -95,7 +95,8 @@ record References(Repository repository, Path cache) {
     return cache.resolve(Path.of(index.toString()).getFileName());
   }
 
+  /** Differs from the label of version 0.5.0, whose answers lack the parities. */
   private static String labelOf(ObjectName index) {
-    return "references of " + index;
+    return "chunks and parities of " + index;
   }
 }

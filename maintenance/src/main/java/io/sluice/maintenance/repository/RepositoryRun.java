@@ -3,6 +3,7 @@ package io.sluice.maintenance.repository;
 import io.sluice.common.backup.BackupReport;
 import io.sluice.common.config.BackupRetention;
 import io.sluice.common.file.FileTrouble;
+import io.sluice.confignode.raft.Descent;
 import io.sluice.maintenance.repository.core.BackupCatalog;
 import io.sluice.maintenance.repository.core.Inventory;
 import io.sluice.maintenance.repository.core.ObjectName;
@@ -44,13 +45,14 @@ public final class RepositoryRun implements BackupTarget, AutoCloseable {
    * What a run needs to know.
    *
    * @param attempt is the same for all copies that form one backup
+   * @param peersDescentMs the latest descent among the ConfigNodes; this one may have been omitted
    * @param cache a local directory whose content may be lost
    * @param descent empty in a home without a ConfigNode
    */
   public record Terms(
       BackupCatalog.Owner owner,
       long attempt,
-      Descent.Recorded previous,
+      long peersDescentMs,
       BackupRetention retention,
       RegularCheck check,
       Path cache,
@@ -68,7 +70,7 @@ public final class RepositoryRun implements BackupTarget, AutoCloseable {
         found,
         terms.owner(),
         terms.descent().isPresent()
-            ? terms.descent().get().read(terms.previous(), found)
+            ? terms.descent().get().read().map(own -> Math.max(own, terms.peersDescentMs()))
             : Optional.empty());
     commit(found.claimedBy(terms.owner()).retaining(terms.retention()));
     inventory = repository.list();

@@ -49,7 +49,7 @@ public final class BackupCheck {
     for (int number : source.numbers()) {
       try {
         BackupIndex index = source.index(number);
-        List<String> damage = check.rebuildableDamage(index);
+        List<String> damage = check.rebuildableDamage(index, source.stripesOf(index));
         source.indexDamage(number).ifPresent(damage::add);
         out.println("Backup " + number + ": " + check.describe(index, damage));
         if (!damage.isEmpty()) {
@@ -66,13 +66,13 @@ public final class BackupCheck {
     }
     if (!damaged.isEmpty()) {
       throw new IOException(
-          "The backups %s are damaged. Delete the damaged files, and make a new backup."
+          "The backups %s are damaged. restore --accept-damage restores the rest, and lists all that is lost. If the nodes still run, delete the damaged objects and make a new backup."
               .formatted(damaged));
     } else if (!unread.isEmpty()) {
       throw new IOException("The backups " + unread + " could not be checked.");
     } else if (!weakened.isEmpty()) {
       throw new IOException(
-          "The backups %s have damaged objects, but can be restored completely. Delete these objects, and make a new backup."
+          "The backups %s have damaged objects, but can be restored completely. If the nodes still run, delete these objects and make a new backup."
               .formatted(weakened));
     }
   }
@@ -88,10 +88,11 @@ public final class BackupCheck {
         damage.isEmpty() ? "" : ". " + String.join(" ", damage));
   }
 
-  private List<String> rebuildableDamage(BackupIndex index) throws IOException {
+  private List<String> rebuildableDamage(BackupIndex index, List<Stripe> stripes)
+      throws IOException {
     Set<String> damage = new LinkedHashSet<>();
     for (NodeBackup node : index.nodes()) {
-      damage.addAll(verify(node.files(), index.stripes()));
+      damage.addAll(verify(node.files(), stripes));
     }
     var parities = new StoredFile(0, index.stripes().stream().map(Stripe::parity).toList());
     findDamage(Map.of(Stripe.NAME, parities)).values().forEach(found -> damage.add(found.detail()));

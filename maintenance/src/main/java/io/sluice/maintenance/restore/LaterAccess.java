@@ -7,6 +7,7 @@ import io.sluice.confignode.core.command.KeepAccess;
 import io.sluice.confignode.core.metadata.BackupsImage;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.MetadataRecord;
+import io.sluice.confignode.core.metadata.RegionChange;
 import io.sluice.confignode.raft.KeptAccessFile;
 import io.sluice.confignode.raft.StoredMetadata;
 import io.sluice.maintenance.store.BackupIndex;
@@ -83,6 +84,10 @@ final class LaterAccess {
             index.startedAtMs(),
             lastStop.read(index.clusterId()),
             WallClock.SYSTEM.nowMs()));
+    // The backup has no copy of a replica that was being added.
+    backup.databases().changes().values().stream()
+        .filter(RegionChange::takesIn)
+        .forEach(change -> records.add(new MetadataRecord.RegionChangeGone(change.regionId())));
     if (fromTarget || !backup.backups().equals(BackupsImage.EMPTY)) {
       records.add(
           new MetadataRecord.BackupsSet(

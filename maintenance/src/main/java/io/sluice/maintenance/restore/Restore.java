@@ -8,10 +8,10 @@ import io.sluice.common.file.FileTrouble;
 import io.sluice.common.node.DroppedRegionsFile;
 import io.sluice.common.node.LastStop;
 import io.sluice.common.node.UnfinishedCommand;
+import io.sluice.confignode.raft.Descent;
 import io.sluice.maintenance.home.NodeHome;
 import io.sluice.maintenance.home.StoppedNode;
 import io.sluice.maintenance.repository.BackupKey;
-import io.sluice.maintenance.repository.Descent;
 import io.sluice.maintenance.store.BackupIndex;
 import io.sluice.maintenance.store.BackupSource;
 import io.sluice.maintenance.store.ClusterState;
@@ -57,7 +57,7 @@ public final class Restore {
   private final BackupIndex index;
   private final NodeBackup node;
   private final Destination destination;
-  private final List<Stripe> stripes = new ArrayList<>();
+  private final List<Stripe> stripes;
   private final Set<String> rebuilt = new HashSet<>();
 
   /**
@@ -96,16 +96,7 @@ public final class Restore {
             ? StandaloneCopy.select(index, request.node())
             : select(index, request.node());
     destination = new Destination(request, node);
-    stripes.addAll(index.stripes());
-    int latest = Collections.max(source.numbers());
-    if (stripes.isEmpty() && number != latest) {
-      // A backup of version 0.5.0 has no stripes, but shares most chunks with later ones.
-      try {
-        stripes.addAll(source.index(latest).stripes());
-      } catch (DamagedBackupException e) {
-        out.println("WARNING: " + e.detail());
-      }
-    }
+    stripes = source.stripesOf(index);
   }
 
   /** Runs the command. If it is interrupted, no node starts in the home until it is run again. */
@@ -186,6 +177,10 @@ public final class Restore {
         request.home(),
         number,
         index.startTime());
+    if (index.nodes().size() > 1 && !request.standalone()) {
+      out.println(
+          "Restore the other nodes from the same backup. If their addresses change, correct them in conf/ as \"Restore a cluster\" in docs/operate/backup.md describes.");
+    }
     List<Integer> missing = new ArrayList<>(cluster.missingDataNodes());
     missing.addAll(cluster.missingConfigNodes());
     if (!missing.isEmpty() && !request.standalone()) {
@@ -200,10 +195,10 @@ public final class Restore {
     Optional<List<String>> resumed = marker.resume(COMMAND);
     destination.requireUnused(resumed.isPresent());
     Map<String, StoredFile> data = cluster.filesOf(node, request.standalone());
+    requirePresent(data);
     Map<String, StoredFile> configuration = new TreeMap<>(data);
     configuration.keySet().removeIf(destination::isData);
     data.keySet().removeAll(configuration.keySet());
-    check(data, configuration);
     PrivateFiles.createDirectories(request.home());
     var previous = new PreviousDirectories(request.home(), request.previous());
     var lists = new SenderLists(request);
@@ -242,25 +237,14 @@ public final class Restore {
     }
   }
 
-  /** Finds damage before anything is changed. Damaged configuration is removed from the map. */
-  private void check(Map<String, StoredFile> data, Map<String, StoredFile> configuration)
-      throws IOException {
-    var complete = new BackupCheck(source.chunks(), /* quick= */ false);
+  /** Finds missing objects before anything is changed. */
+  private void requirePresent(Map<String, StoredFile> files) throws IOException {
     try {
       if (!request.acceptsDamage()) {
-        new BackupCheck(source.chunks(), /* quick= */ true).verify(data, stripes);
+        new BackupCheck(source.chunks(), /* quick= */ true).verify(files, stripes);
       }
-      complete.verify(configuration, stripes);
-    } catch (DamagedBackupException first) {
-      requireAcceptance(first);
-      for (String name : List.copyOf(configuration.keySet())) {
-        try {
-          complete.verify(Map.of(name, configuration.get(name)), stripes);
-        } catch (DamagedBackupException e) {
-          configuration.remove(name);
-          out.println("WARNING: " + e.detail() + " Provide this file yourself. It has no points.");
-        }
-      }
+    } catch (DamagedBackupException e) {
+      requireAcceptance(e);
     }
   }
 
@@ -289,23 +273,35 @@ public final class Restore {
     }
   }
 
-  /** Each file appears at once, so an interruption leaves no partial one to be kept aside. */
+  /** Replaces no file before all are downloaded. */
   private void writeConfiguration(Map<String, StoredFile> configuration) throws IOException {
-    var chunks = new RedundantChunks(source.chunks(), stripes, this::noteRebuilt);
-    for (Map.Entry<String, LocalChunks.Place> file : destination.place(configuration).entrySet()) {
+    Map<String, LocalChunks.Place> targets = destination.place(configuration);
+    Map<String, LocalChunks.Place> changed = new TreeMap<>();
+    for (Map.Entry<String, LocalChunks.Place> file : targets.entrySet()) {
       Path target = file.getValue().path();
       StoredFile content = file.getValue().content();
-      if (Files.exists(target)
-          && Files.size(target) == content.lengthBytes()
-          && DurableFiles.crc32c(target) == content.crc32c()) {
-        continue;
+      if (!Files.exists(target)
+          || Files.size(target) != content.lengthBytes()
+          || DurableFiles.crc32c(target) != content.crc32c()) {
+        Path unfinished = target.resolveSibling(target.getFileName() + ".restoring");
+        changed.put(file.getKey(), new LocalChunks.Place(unfinished, content));
       }
-      Path unfinished = target.resolveSibling(target.getFileName() + ".restoring");
-      chunks.extract(content, file.getKey(), unfinished);
+    }
+    var download = new Download(source.chunks(), stripes, changed);
+    for (Download.Hole hole :
+        download.run(new RestoreProgress(download.totalBytes(), out), this::noteRebuilt)) {
+      requireAcceptance(hole.damage());
+      out.println("WARNING: " + hole.damage().detail() + " Provide this file yourself.");
+      if (changed.containsKey(hole.name())) {
+        Files.delete(changed.remove(hole.name()).path());
+      }
+    }
+    for (Map.Entry<String, LocalChunks.Place> file : changed.entrySet()) {
+      Path target = targets.get(file.getKey()).path();
       if (Files.exists(target)) {
         keepAside(target);
       }
-      Files.move(unfinished, target, StandardCopyOption.ATOMIC_MOVE);
+      Files.move(file.getValue().path(), target, StandardCopyOption.ATOMIC_MOVE);
       DurableFiles.syncFolder(target.getParent());
     }
   }

@@ -79,12 +79,23 @@ public final class BackupDirectory implements BackupSource, BackupTarget {
    * @throws IOException if it has no complete backup
    */
   public static BackupDirectory forReading(Path directory) throws IOException {
-    if (!Files.exists(directory.resolve(LOCK))) {
-      throw new IOException(
-          "%s is not a backup directory: it has no file %s.".formatted(directory, LOCK));
+    // If the empty lock file was not copied with the backups, an index stands in for it.
+    Path lock =
+        Stream.concat(Stream.of(directory.resolve(LOCK)), list(directory, PREFIX + "\\d+").stream())
+            .filter(Files::exists)
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new IOException(
+                        "%s is not a backup directory: it has no file %s."
+                            .formatted(directory, LOCK)));
+    BackupDirectory opened = new BackupDirectory(directory, FileChannel.open(lock), true);
+    for (Path copy : opened.orphanedCopies()) {
+      LOG.warn(
+          "The index beside {} is missing. Unless you have deleted that backup, remove {} from the name of this file.",
+          copy,
+          COPY);
     }
-    BackupDirectory opened =
-        new BackupDirectory(directory, FileChannel.open(directory.resolve(LOCK)), true);
     if (opened.numbers().isEmpty()) {
       opened.close();
       throw new IOException(
@@ -200,15 +211,22 @@ public final class BackupDirectory implements BackupSource, BackupTarget {
       for (Path file : list(directory, PREFIX + "\\d+|" + PENDING)) {
         used = withHashPrefixesOf(readEither(file), used);
       }
-      for (Path copy : list(directory, PREFIX + "\\d+" + Pattern.quote(COPY))) {
-        if (Files.notExists(copy.resolveSibling(copy.getFileName().toString().replace(COPY, "")))) {
-          Files.delete(copy);
-        }
+      for (Path copy : orphanedCopies()) {
+        Files.delete(copy);
       }
       chunks.retain(used);
     } catch (IOException e) {
       LOG.warn("Unused files in {} were not deleted. {}", directory, FileTrouble.textOf(e));
     }
+  }
+
+  private List<Path> orphanedCopies() throws IOException {
+    return list(directory, PREFIX + "\\d+" + Pattern.quote(COPY)).stream()
+        .filter(
+            copy ->
+                Files.notExists(
+                    copy.resolveSibling(copy.getFileName().toString().replace(COPY, ""))))
+        .toList();
   }
 
   /** Adds the first 64 bits of the hash of each chunk to a sorted array. */
@@ -229,7 +247,7 @@ public final class BackupDirectory implements BackupSource, BackupTarget {
 
   /** Returns the entries whose names match; none if the directory does not exist. */
   static List<Path> list(Path directory, String regex) throws IOException {
-    if (!Files.exists(directory)) {
+    if (!Files.isDirectory(directory)) {
       return List.of();
     }
     Predicate<String> matches = Pattern.compile(regex).asMatchPredicate();

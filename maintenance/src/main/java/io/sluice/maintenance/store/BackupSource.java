@@ -2,6 +2,7 @@ package io.sluice.maintenance.store;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,6 +16,20 @@ public interface BackupSource extends Closeable {
 
   /** Reads the index of a backup. */
   BackupIndex index(int number) throws IOException;
+
+  /**
+   * Returns the stripes that protect a backup. One of version 0.5.0 has none of its own, but shares
+   * most chunks with the latest.
+   */
+  default List<Stripe> stripesOf(BackupIndex index) throws IOException {
+    try {
+      return index.stripes().isEmpty()
+          ? index(Collections.max(numbers())).stripes()
+          : index.stripes();
+    } catch (DamagedBackupException latestIsUnreadable) {
+      return List.of();
+    }
+  }
 
   /** Describes the damage of one of the two copies of a readable index. */
   Optional<String> indexDamage(int number) throws IOException;

@@ -62,7 +62,7 @@ public final class ClusterState {
         if (copies.isEmpty()) {
           throw e;
         }
-        LOG.warn("{} The copy of another ConfigNode is used.", e.detail());
+        LOG.warn("{} Trying the copy of another ConfigNode.", e.detail());
       }
     }
     this.metadataSource = mostUpToDate(copies, clusterId);
@@ -111,8 +111,9 @@ public final class ClusterState {
    * @param omitted the nodes that were not copied
    */
   public Optional<String> mismatch(Set<Integer> omitted) {
-    if (metadata.unsettledPlacement().isPresent()) {
-      return metadata.unsettledPlacement();
+    Optional<String> unsettled = metadata.unsettledPlacement(omitted::contains);
+    if (unsettled.isPresent()) {
+      return unsettled;
     }
     Map<String, UUID> logOfRegion = new HashMap<>();
     metadata

@@ -79,8 +79,8 @@ final class DirectoryChunks extends ChunkStore {
       }
     }
     // A file system that has gone away has lost nothing.
-    if (!Files.isDirectory(directory.getParent())) {
-      throw new IOException(directory.getParent() + " is no longer available. Mount it again.");
+    if (!Files.isDirectory(directory)) {
+      throw new IOException(directory + " is missing. If it was mounted, mount it again.");
     }
     throw DamagedBackupException.ofChunk(file.toString(), name, damage);
   }

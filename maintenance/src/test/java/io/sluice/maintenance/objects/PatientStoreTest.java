@@ -23,6 +23,8 @@ class PatientStoreTest {
   /** Returns the failure of a request for an object or a page, or null. */
   private Function<String, IOException> fault = name -> null;
 
+  private long emptyUntilMs;
+
   /** Each request takes a second. */
   private long nowMs;
 
@@ -56,6 +58,15 @@ class PatientStoreTest {
       assertThat(store.get(broken)).isEmpty();
       assertThat(warnings).last().asString().contains(broken + " is unreadable");
     }
+  }
+
+  @Test
+  void anEmptyMountPointIsAnOutageButOneMissingObjectIsNot() throws IOException {
+    list();
+    assertThat(store.get("chunks/absent")).isEmpty();
+    emptyUntilMs = nowMs + 100_000;
+
+    assertThat(store.get("chunks/c")).isPresent();
   }
 
   @Test
@@ -94,6 +105,9 @@ class PatientStoreTest {
     public Optional<String> listPage(Optional<String> page, ObjLongConsumer<String> visitor)
         throws IOException {
       request("page");
+      if (nowMs < emptyUntilMs) {
+        return Optional.empty();
+      }
       int at = page.map(NAMES::indexOf).orElse(0);
       visitor.accept(NAMES.get(at), at);
       return NAMES.stream().skip(at + 1L).findFirst();
@@ -102,7 +116,8 @@ class PatientStoreTest {
     @Override
     public Optional<Versioned> getVersioned(String name) throws IOException {
       request(name);
-      return Optional.of(new Versioned(new byte[1], ""));
+      return Optional.of(new Versioned(new byte[1], ""))
+          .filter(object -> nowMs >= emptyUntilMs && NAMES.contains(name));
     }
 
     @Override

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.sluice.common.backup.BackupReport;
 import io.sluice.common.config.BackupRetention;
 import io.sluice.common.file.DurableFiles;
+import io.sluice.confignode.raft.Descent;
 import io.sluice.maintenance.repository.core.BackupCatalog;
 import io.sluice.maintenance.restore.BackupCheck;
 import io.sluice.maintenance.store.BackupIndex;
@@ -45,7 +46,7 @@ class RepositoryTest {
   private BackupCatalog.Owner owner = new BackupCatalog.Owner(CLUSTER, CLUSTER);
   private String keep = "2";
   private long nowMs;
-  private Descent.Recorded previous = new Descent.Recorded(0, 0);
+  private long peersDescentMs;
   private Path keyFile;
   private Repository repository;
 
@@ -211,9 +212,9 @@ class RepositoryTest {
     backUp("b");
     new Descent(folder).write(1_000);
 
-    previous = new Descent.Recorded(1, 990);
+    peersDescentMs = 1_000;
     assertRefused("older than backup 2");
-    previous = new Descent.Recorded(2, 1_990);
+    peersDescentMs = 2_000;
     assertThat(backUp("c").number()).isEqualTo(3);
   }
 
@@ -327,7 +328,7 @@ class RepositoryTest {
         new RepositoryRun.Terms(
             owner,
             attempt,
-            previous,
+            peersDescentMs,
             BackupRetention.parse(keep),
             new RegularCheck(Duration.ofHours(1), Duration.ofDays(30)),
             folder.resolve("cache"),

@@ -3,7 +3,9 @@ package io.sluice.confignode.core.backup;
 import io.sluice.common.feature.Feature;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.Region;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -34,5 +36,19 @@ public final class BackupQuorum {
         .map(region -> "region " + region.id() + " of " + region.database() + " has no quorum")
         .findFirst()
         .or(() -> Optional.of("no DataNode is left").filter(text -> dataNodes.isEmpty()));
+  }
+
+  /**
+   * Returns whether a copied node leads each log that has an omitted replica. Otherwise the restore
+   * may take a follower that has an entry without its file, so the edges must keep their points.
+   *
+   * @param leaders the nodes that lead, by the ID of the log
+   */
+  public static boolean hasLeaders(
+      ClusterImage image, Set<Integer> omitted, Map<Integer, Integer> leaders) {
+    return image.databases().logs().stream()
+        .filter(log -> log.phase() != Region.Phase.DRAINING)
+        .filter(log -> !Collections.disjoint(log.replicas(), omitted))
+        .allMatch(log -> leaders.containsKey(log.id()) && !omitted.contains(leaders.get(log.id())));
   }
 }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.IntPredicate;
 
 /**
  * All that is known of the cluster, as of one point of the metadata log. Immutable; made only by
@@ -370,9 +371,11 @@ public record ClusterImage(
   }
 
   /** Describes a move or a split that is under way, during which no backup is consistent. */
-  public Optional<String> unsettledPlacement() {
+  public Optional<String> unsettledPlacement(IntPredicate down) {
     for (RegionChange change : databases.changes().values()) {
-      if (databases.regions().get(change.regionId()).phase() != Region.Phase.DRAINING) {
+      // A newcomer that is down cannot catch up, so the members stay as they are.
+      if (databases.regions().get(change.regionId()).phase() != Region.Phase.DRAINING
+          && !(change.takesIn() && down.test(change.to()))) {
         return Optional.of(change.text() + " is in progress");
       }
     }

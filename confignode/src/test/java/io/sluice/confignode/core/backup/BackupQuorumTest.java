@@ -6,7 +6,10 @@ import io.sluice.common.feature.FeatureLevels;
 import io.sluice.confignode.core.command.Images;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.MetadataRecord;
+import io.sluice.confignode.core.metadata.RegionChange;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -33,6 +36,30 @@ class BackupQuorumTest {
 
     assertThat(BackupQuorum.obstacle(image, Set.of(2)).orElseThrow()).contains("root.one");
     assertThat(BackupQuorum.obstacle(image, Set.of(3))).isEmpty();
+  }
+
+  @Test
+  void edgesKeepTheirPointsUnlessEachLeaderWasCopied() {
+    Map<Integer, Integer> leaders = new HashMap<>();
+    assertThat(BackupQuorum.hasLeaders(CLUSTER, Set.of(), leaders)).isTrue();
+    assertThat(BackupQuorum.hasLeaders(CLUSTER, Set.of(2), leaders)).isFalse();
+
+    CLUSTER.databases().logs().forEach(log -> leaders.put(log.id(), 1));
+    assertThat(BackupQuorum.hasLeaders(CLUSTER, Set.of(2), leaders)).isTrue();
+    assertThat(BackupQuorum.hasLeaders(CLUSTER, Set.of(1), leaders)).isFalse();
+  }
+
+  @Test
+  void aMoveToANodeThatIsDownHoldsUpNoBackup() {
+    ClusterImage single =
+        Images.made(Images.after(Images.cluster(2), Images.database("root.one", 1)));
+    int region = single.databases().regions().keySet().iterator().next();
+    ClusterImage moving =
+        single.replay(
+            List.of(new MetadataRecord.RegionChangeSet(RegionChange.migrate(region, 1, 2, 0))));
+
+    assertThat(moving.unsettledPlacement(node -> false)).isPresent();
+    assertThat(moving.unsettledPlacement(node -> node == 2)).isEmpty();
   }
 
   @Test

@@ -686,4 +686,9 @@ public class FakeConfigNode implements ConfigNodeService.Iface {
   public RunningSettingsResp getRunningSettings(String senders) {
     throw new UnsupportedOperationException();
   }
+
+  @Override
+  public long backupDescent() {
+    return 0;
+  }
 }
