@@ -51,10 +51,10 @@ public final class ScheduledBackups implements AutoCloseable {
   /** What a due backup does or waits for. */
   private volatile Optional<String> activity = Optional.empty();
 
-  /** Which nodes the last backup lacks, and the failures among the reasons. */
+  /** Says which nodes the last backup lacks, and why. */
   private volatile String omission = "";
 
-  private volatile String omittedFailures = "";
+  private volatile boolean omittedFailedNode;
 
   private volatile boolean closed;
 
@@ -162,7 +162,7 @@ public final class ScheduledBackups implements AutoCloseable {
   }
 
   private void noteOmissions(BackupAttempt attempt) {
-    omittedFailures = String.join(" ", attempt.failures());
+    omittedFailedNode = !attempt.failures().isEmpty();
     String reasons =
         Stream.concat(
                 attempt.silentNodes().stream().map(node -> node + " did not answer."),
@@ -250,9 +250,7 @@ public final class ScheduledBackups implements AutoCloseable {
     return Stream.of(
             new Finding(
                 ProblemCode.BACKUP_FAILED,
-                backups.failure().isEmpty() && !omittedFailures.isEmpty()
-                    ? omission
-                    : backups.failure()),
+                backups.failure().isEmpty() && omittedFailedNode ? omission : backups.failure()),
             new Finding(
                 ProblemCode.BACKUP_DAMAGED,
                 backups.last().map(BackupsImage.Completed::damage).orElse("")),

@@ -26,9 +26,7 @@ record OmittedNodes(List<BackupIndex> earlier, ChunkStore chunks) {
   /** Returns the nodes of the index, and those of the cluster that only an earlier one has. */
   List<NodeBackup> addTo(BackupIndex index, ClusterState cluster) throws IOException {
     List<NodeBackup> nodes = new ArrayList<>(index.nodes());
-    List<Integer> missing = new ArrayList<>(cluster.missingDataNodes());
-    missing.addAll(cluster.missingConfigNodes());
-    for (int id : missing) {
+    for (int id : cluster.missingNodes()) {
       Optional<NodeBackup> home = homeOf(id);
       if (home.isPresent()) {
         NodeBackup node = home.get().limitedTo(id).withoutLogs(index.startedAtMs());

@@ -29,7 +29,7 @@ public record IdentityFile(Path file, UUID clusterId, int nodeId) {
     }
   }
 
-  /** Writes the file anew. {@code otherFields} are whole lines that only a ConfigNode has. */
+  /** Replaces the file. {@code otherFields} has the additional lines of a ConfigNode. */
   public void create(String otherFields) throws IOException {
     DurableFiles.replacePrivately(
         file,

@@ -48,24 +48,20 @@ final class BackupRepair {
     }
     List<Integer> remaining = new ArrayList<>();
     for (BackupCatalog.Entry backup : damaged) {
-      if (!hasCopy(backup.index()) || lacksChunks(backup)) {
+      if (!inventory.hasIndex(backup.index()) || lacksChunks(backup)) {
         remaining.add(backup.number());
       }
     }
     return remaining;
   }
 
-  private boolean hasCopy(ObjectName index) {
-    return inventory.isIntact(index) || inventory.isIntact(index.twin());
-  }
-
   /** Returns whether the index is readable. One of version 0.5.0 gets its second copy here. */
   private boolean repairIndex(ObjectName index) throws IOException {
-    if (inventory.isIntact(index) == inventory.isIntact(index.twin())) {
-      return hasCopy(index);
+    if (inventory.isIntact(index) == inventory.isIntact(index.otherCopy())) {
+      return inventory.hasIndex(index);
     }
-    ObjectName lost = inventory.isIntact(index) ? index.twin() : index;
-    Optional<byte[]> content = repository.read(lost.twin());
+    ObjectName lost = inventory.isIntact(index) ? index.otherCopy() : index;
+    Optional<byte[]> content = repository.read(lost.otherCopy());
     if (content.isPresent()) {
       replacedObjects += lost.equals(index) || inventory.find(lost).isPresent() ? 1 : 0;
       uploaded.add(repository.write(lost, lost.run(), content.get()));

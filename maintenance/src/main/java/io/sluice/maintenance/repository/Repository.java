@@ -55,14 +55,14 @@ public record Repository(ObjectStore store, BackupKey key) {
   private Optional<byte[]> readEither(ObjectName index) throws IOException {
     try {
       Optional<byte[]> first = read(index);
-      return first.isPresent() ? first : readTwin(index);
+      return first.isPresent() ? first : readOtherCopy(index);
     } catch (IOException e) {
-      return Optional.of(readTwin(index).orElseThrow(() -> e));
+      return Optional.of(readOtherCopy(index).orElseThrow(() -> e));
     }
   }
 
-  private Optional<byte[]> readTwin(ObjectName index) throws IOException {
-    Optional<byte[]> content = read(index.twin());
+  private Optional<byte[]> readOtherCopy(ObjectName index) throws IOException {
+    Optional<byte[]> content = read(index.otherCopy());
     if (content.isPresent()) {
       LOG.warn(
           "{} was altered or removed, or is unreadable. Its copy is used, and no point is lost.",
@@ -92,7 +92,7 @@ public record Repository(ObjectStore store, BackupKey key) {
     ObjectName first = write(stem, run, content.toByteArray());
     return number == 0
         ? List.of(first)
-        : List.of(first, write(stem.twin(), run, content.toByteArray()));
+        : List.of(first, write(stem.otherCopy(), run, content.toByteArray()));
   }
 
   /** Names an object for the operator. */

@@ -86,7 +86,7 @@ public final class RepositoryReader implements BackupSource {
   @Override
   public Optional<String> indexDamage(int number) throws IOException {
     ObjectName first = indexes.get(number);
-    for (ObjectName name : List.of(first, first.twin())) {
+    for (ObjectName name : List.of(first, first.otherCopy())) {
       if (repository.read(name).isEmpty()
           && (name.equals(first) || !index(number).stripes().isEmpty())) {
         return Optional.of(

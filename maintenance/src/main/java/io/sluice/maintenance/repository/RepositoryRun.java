@@ -106,7 +106,7 @@ public final class RepositoryRun implements BackupTarget, AutoCloseable {
   private Optional<BackupIndex> readLast(List<ObjectName> indexes) throws IOException {
     Optional<BackupIndex> found = Optional.empty();
     for (int i = indexes.size() - 1; i >= 0 && found.isEmpty(); i--) {
-      if (inventory.isIntact(indexes.get(i)) || inventory.isIntact(indexes.get(i).twin())) {
+      if (inventory.hasIndex(indexes.get(i))) {
         found = repository.readIndex(indexes.get(i));
       }
     }

@@ -49,7 +49,7 @@ public final class BackupCheck {
     for (int number : source.numbers()) {
       try {
         BackupIndex index = source.index(number);
-        List<String> damage = check.rebuildableDamage(index, source.stripesOf(index));
+        List<String> damage = check.rebuildableDamage(index, source.stripesOf(number, index));
         source.indexDamage(number).ifPresent(damage::add);
         out.println("Backup " + number + ": " + check.describe(index, damage));
         if (!damage.isEmpty()) {

@@ -50,7 +50,7 @@ final class DamagedFiles {
     this.cluster = cluster;
     this.destination = destination;
     this.out = out;
-    this.lost = new LostPoints(cluster.metadata().identity().orElseThrow().precision());
+    this.lost = new LostPoints(cluster.metadata().precision());
   }
 
   /** Handles the holes in the given files. */

@@ -28,7 +28,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -96,7 +95,7 @@ public final class Restore {
             ? StandaloneCopy.select(index, request.node())
             : select(index, request.node());
     destination = new Destination(request, node);
-    stripes = source.stripesOf(index);
+    stripes = source.stripesOf(number, index);
   }
 
   /** Runs the command. If it is interrupted, no node starts in the home until it is run again. */
@@ -181,8 +180,7 @@ public final class Restore {
       out.println(
           "Restore the other nodes from the same backup. If their addresses change, correct them in conf/ as \"Restore a cluster\" in docs/operate/backup.md describes.");
     }
-    List<Integer> missing = new ArrayList<>(cluster.missingDataNodes());
-    missing.addAll(cluster.missingConfigNodes());
+    List<Integer> missing = cluster.missingNodes();
     if (!missing.isEmpty() && !request.standalone()) {
       out.println(
           "The backup lacks the nodes "

@@ -21,10 +21,11 @@ public interface BackupSource extends Closeable {
    * Returns the stripes that protect a backup. One of version 0.5.0 has none of its own, but shares
    * most chunks with the latest.
    */
-  default List<Stripe> stripesOf(BackupIndex index) throws IOException {
+  default List<Stripe> stripesOf(int number, BackupIndex index) throws IOException {
+    int latest = Collections.max(numbers());
     try {
-      return index.stripes().isEmpty()
-          ? index(Collections.max(numbers())).stripes()
+      return index.stripes().isEmpty() && number != latest
+          ? index(latest).stripes()
           : index.stripes();
     } catch (DamagedBackupException latestIsUnreadable) {
       return List.of();

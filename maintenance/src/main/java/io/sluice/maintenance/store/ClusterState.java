@@ -24,6 +24,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -99,6 +100,11 @@ public final class ClusterState {
   /** Returns the IDs of the cluster's ConfigNodes that have no copy. */
   public List<Integer> missingConfigNodes() {
     return missing(metadata.nodes().configNodes().keySet());
+  }
+
+  /** Returns the IDs of both kinds, the DataNodes first. */
+  public List<Integer> missingNodes() {
+    return Stream.concat(missingDataNodes().stream(), missingConfigNodes().stream()).toList();
   }
 
   private List<Integer> missing(Collection<Integer> ids) {

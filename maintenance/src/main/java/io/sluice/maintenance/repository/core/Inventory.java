@@ -48,6 +48,11 @@ public final class Inventory {
     return floor(name).equals(Optional.of(name)) && !damaged.contains(name);
   }
 
+  /** Returns whether either copy of an index is intact. */
+  public boolean hasIndex(ObjectName index) {
+    return isIntact(index) || isIntact(index.otherCopy());
+  }
+
   /** Returns whether a chunk with this {@link ObjectName#id} is intact. */
   public boolean hasChunk(long id) {
     return floor(new ObjectName(ObjectName.Kind.CHUNK, id, Long.MAX_VALUE, Long.MAX_VALUE, 0))
@@ -83,7 +88,7 @@ public final class Inventory {
         .filter(
             name ->
                 name.kind() == ObjectName.Kind.INDEX
-                    ? !indexes.contains(name) && !indexes.contains(name.twin())
+                    ? !indexes.contains(name) && !indexes.contains(name.otherCopy())
                     : !referenced.test(name.id()) || isReplaced(name))
         .toList();
   }

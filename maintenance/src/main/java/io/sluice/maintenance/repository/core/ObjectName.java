@@ -62,7 +62,7 @@ public record ObjectName(Kind kind, long id, long suffix, long run, int bytes)
   }
 
   /** Returns the name of the other copy of an index. */
-  public ObjectName twin() {
+  public ObjectName otherCopy() {
     return new ObjectName(kind, id, suffix ^ 1, run, bytes);
   }
 
