@@ -131,7 +131,10 @@ class OpcUaFaultsIT extends PlantSteps {
     assertThat(status("Cause"))
         .contains("Objects/Oven: the server cannot list it (Bad_NoCommunication)");
 
+    // The session of the first user delivers values until the collector has applied the change.
+    String firstGapEnd = status("GapEnd");
     configure(section.replace("reader", "fitter"));
+    eventually(() -> assertThat(status("GapEnd")).isGreaterThan(firstGapEnd));
     plc.command("set", "Recipe", "String", "base");
     awaitLast("Press.Recipe", "base");
 
