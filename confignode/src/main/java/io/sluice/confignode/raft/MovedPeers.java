@@ -65,7 +65,7 @@ public final class MovedPeers implements AutoCloseable {
     if (!itsClusterId.equals(clusterId)) {
       return new LocateResp();
     }
-    var address = new HostPort(caller.getHost(), caller.getPort());
+    HostPort address = ImageConverter.address(caller);
     callers.remove(address);
     callers.add(address);
     if (callers.size() > CALLERS_MAX) {
@@ -98,7 +98,7 @@ public final class MovedPeers implements AutoCloseable {
         ConfigNodeMember found = ImageConverter.member(answer.getLocation());
         Optional.ofNullable(missing.remove(found.id()))
             .ifPresent(from -> note(new Move(from, found)));
-        answer.getCallers().forEach(at -> unasked.add(new HostPort(at.getHost(), at.getPort())));
+        answer.getCallers().forEach(at -> unasked.add(ImageConverter.address(at)));
       }
     }
   }

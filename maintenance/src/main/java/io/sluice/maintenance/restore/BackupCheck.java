@@ -49,7 +49,7 @@ public final class BackupCheck {
     for (int number : source.numbers()) {
       try {
         BackupIndex index = source.index(number);
-        List<String> damage = check.rebuildableDamage(index, source.stripesOf(number, index));
+        List<String> damage = check.rebuildableDamage(source, number, index);
         source.indexDamage(number).ifPresent(damage::add);
         out.println("Backup " + number + ": " + check.describe(index, damage));
         if (!damage.isEmpty()) {
@@ -88,11 +88,16 @@ public final class BackupCheck {
         damage.isEmpty() ? "" : ". " + String.join(" ", damage));
   }
 
-  private List<String> rebuildableDamage(BackupIndex index, List<Stripe> stripes)
+  private List<String> rebuildableDamage(BackupSource source, int number, BackupIndex index)
       throws IOException {
     Set<String> damage = new LinkedHashSet<>();
     for (NodeBackup node : index.nodes()) {
-      damage.addAll(verify(node.files(), stripes));
+      Map<Chunk, DamagedBackupException> found = findDamage(node.files());
+      // Finding the stripes can require the download of another index.
+      if (!found.isEmpty()) {
+        requireRebuildable(found, source.stripesOf(number, index));
+        found.values().stream().map(DamagedBackupException::detail).sorted().forEach(damage::add);
+      }
     }
     var parities = new StoredFile(0, index.stripes().stream().map(Stripe::parity).toList());
     findDamage(Map.of(Stripe.NAME, parities)).values().forEach(found -> damage.add(found.detail()));
@@ -100,18 +105,21 @@ public final class BackupCheck {
   }
 
   /**
-   * Checks every chunk of the files, and describes the damage that the stripes make up for.
+   * Checks every chunk of the files.
    *
-   * @throws DamagedBackupException for any other damage
+   * @throws DamagedBackupException for damage that the stripes do not make up for
    */
-  List<String> verify(Map<String, StoredFile> files, List<Stripe> stripes) throws IOException {
-    Map<Chunk, DamagedBackupException> damage = findDamage(files);
+  void verify(Map<String, StoredFile> files, List<Stripe> stripes) throws IOException {
+    requireRebuildable(findDamage(files), stripes);
+  }
+
+  private void requireRebuildable(Map<Chunk, DamagedBackupException> damage, List<Stripe> stripes)
+      throws IOException {
     for (Map.Entry<Chunk, DamagedBackupException> found : damage.entrySet()) {
       if (!canRebuild(found.getKey(), stripes)) {
         throw found.getValue();
       }
     }
-    return damage.values().stream().map(DamagedBackupException::detail).sorted().toList();
   }
 
   private boolean canRebuild(Chunk lost, List<Stripe> stripes) throws IOException {

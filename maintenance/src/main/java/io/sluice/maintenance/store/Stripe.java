@@ -44,7 +44,7 @@ public record Stripe(Chunk parity, List<Chunk> members) {
       add(source.read(other, NAME), sum);
     }
     byte[] content = Arrays.copyOf(sum, lost.lengthBytes());
-    if (!Chunk.ofContent(content).equals(lost)) {
+    if (!lost.matches(content)) {
       throw new DamagedBackupException("The parity " + parity.hash() + " does not fit.");
     }
     return content;
