@@ -8,6 +8,7 @@
   <dependencies>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-confignode</artifactId></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-storage</artifactId></dependency>
+    <dependency><groupId>io.sluice</groupId><artifactId>sluice-datanode-replication</artifactId></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-storage</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 </project>

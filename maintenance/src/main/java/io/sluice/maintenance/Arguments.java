@@ -24,6 +24,7 @@ final class Arguments {
           "--unpin",
           "--closed",
           "--standalone",
+          "--rehearsal",
           "--accept-damage",
           "--quick");
 

@@ -1,16 +1,16 @@
 package io.sluice.maintenance;
 
-import io.sluice.common.backup.BackupJobs;
+import io.sluice.common.backup.BackupProcess;
 import io.sluice.common.config.BackupParameters;
 import io.sluice.common.file.FileTrouble;
 import io.sluice.common.rpc.BackupJob;
 import io.sluice.common.rpc.BackupPart;
-import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
 import io.sluice.maintenance.Arguments.UsageException;
 import io.sluice.maintenance.backup.Backup;
 import io.sluice.maintenance.backup.TargetCommands;
 import io.sluice.maintenance.checksum.RegionChecksums;
+import io.sluice.maintenance.extract.NodeLink;
 import io.sluice.maintenance.home.NodeHome;
 import io.sluice.maintenance.identity.NewIdentity;
 import io.sluice.maintenance.model.InsertedHistory;
@@ -48,7 +48,6 @@ public record Maintenance(
   private static final Duration RESTORE_PATIENCE = Duration.ofDays(1);
 
   private static final Duration CHECK_PATIENCE = Duration.ofMinutes(10);
-  private static final long STORE_PAUSE_MS_MAX = 4_000;
 
   /** Takes the installation directory, the command and its options. */
   public static void main(String[] arguments) {
@@ -84,6 +83,25 @@ public record Maintenance(
                     "--attempt",
                     "--descent-ms",
                     "--omitted"));
+        case "backup-read" ->
+            backupRead(
+                new Arguments(
+                    words,
+                    "--home",
+                    "--conf",
+                    "--from",
+                    "--to",
+                    "--backup",
+                    "--series",
+                    "--first",
+                    "--last",
+                    "--prefix",
+                    "--cluster",
+                    "--precision",
+                    "--region",
+                    "--end",
+                    "--length",
+                    "--crc32c"));
         case "check-backup" -> check(new Arguments(words, "--from", "--key-file", "--quick"));
         case "restore" ->
             restore(
@@ -98,6 +116,7 @@ public record Maintenance(
                     "--key-file",
                     "--closed",
                     "--standalone",
+                    "--rehearsal",
                     "--accept-damage"));
         case "checksums" ->
             RegionChecksums.run(node(new Arguments(words, "--home", "--conf")), out);
@@ -149,7 +168,7 @@ public record Maintenance(
   }
 
   private void backupJob(Arguments arguments) throws UsageException, IOException {
-    BackupJobs.endWithNode();
+    BackupProcess.endWithNode(() -> {});
     var job =
         new BackupJob(
             arguments.required("--history"),
@@ -158,6 +177,14 @@ public record Maintenance(
     job.setOmitted(arguments.list("--omitted").map(Integer::valueOf).collect(Collectors.toSet()));
     arguments.list("--descent-ms").map(Long::valueOf).forEach(job::setDescentMs);
     target(arguments).runJob(node(arguments), job);
+  }
+
+  private void backupRead(Arguments arguments) throws UsageException, IOException {
+    var node = new NodeLink(item -> out.println(item.line()));
+    BackupProcess.endWithNode(node::fileTaken);
+    new BackupRead(
+            arguments, NodeHome.settings(home(arguments), conf(arguments), environment), node)
+        .run();
   }
 
   private void insertHistory(Arguments arguments) throws UsageException, IOException {
@@ -174,6 +201,7 @@ public record Maintenance(
 
   private void restore(Arguments arguments) throws UsageException, IOException {
     Path home = home(arguments);
+    boolean rehearsal = arguments.has("--rehearsal");
     var request =
         new Restore.Request(
             home,
@@ -182,8 +210,9 @@ public record Maintenance(
             arguments.number("--node", 0),
             arguments.path("--previous"),
             key(arguments),
-            arguments.has("--standalone"),
-            arguments.has("--closed"),
+            rehearsal || arguments.has("--standalone"),
+            rehearsal || arguments.has("--closed"),
+            rehearsal,
             arguments.has("--accept-damage"),
             environment);
     try (BackupSource source = source(arguments, request.key(), RESTORE_PATIENCE)) {
@@ -213,11 +242,10 @@ public record Maintenance(
       return BackupDirectory.forReading(arguments.path("--from").orElseThrow());
     }
     var store =
-        new PatientStore(
-            ObjectStore.open(arguments.location("--from"), Path.of("")),
+        PatientStore.open(
+            arguments.location("--from"),
+            Path.of(""),
             patience,
-            STORE_PAUSE_MS_MAX,
-            MonotonicClock.SYSTEM,
             warning -> out.println("WARNING: " + warning));
     return new RepositoryReader(new Repository(store, key.get()));
   }

@@ -71,7 +71,8 @@ public record ConfigurationChange(Map<String, String> values, Set<String> resets
     values.forEach((key, value) -> stored.put(PropertiesFile.parameter(key), value));
   }
 
-  private Set<String> keys() {
+  /** Returns the keys that are set or reset. */
+  public Set<String> keys() {
     Set<String> keys = new TreeSet<>(values.keySet());
     keys.addAll(resets);
     return keys;

@@ -25,6 +25,7 @@ public final class Settings {
   private final List<String> warnings;
   private final List<String> ignored;
   private final List<String> unsupported;
+  private final boolean rehearsal;
 
   private Settings(
       Path conf,
@@ -33,7 +34,9 @@ public final class Settings {
       Map<Parameter<?>, String> fromSystemFile,
       List<String> warnings,
       List<String> ignored,
-      List<String> unsupported) {
+      List<String> unsupported,
+      boolean rehearsal) {
+    this.rehearsal = rehearsal;
     this.unsupported = List.copyOf(unsupported);
     this.conf = conf;
     this.home = home;
@@ -92,8 +95,11 @@ public final class Settings {
     if (!errors.isEmpty()) {
       throw new SettingsException(errors);
     }
+    String metadata =
+        texts.getOrDefault(Parameters.CN_SYSTEM_DIR, Parameters.CN_SYSTEM_DIR.defaultText());
+    boolean rehearsal = new Rehearsal(home.resolve(metadata)).isMarked();
     return new Settings(
-        folder, home, texts, fromSystemFile, warnings, ignored, iotdb.unsupported());
+        folder, home, texts, fromSystemFile, warnings, ignored, iotdb.unsupported(), rehearsal);
   }
 
   private static Map<Parameter<?>, String> readEnvironment(
@@ -166,7 +172,14 @@ public final class Settings {
 
   /** The value as written. */
   public String text(Parameter<?> parameter) {
-    return texts.getOrDefault(parameter, parameter.defaultText());
+    return rehearsal && parameter.equals(Parameters.SYNC_CLOSED)
+        ? "true"
+        : texts.getOrDefault(parameter, parameter.defaultText());
+  }
+
+  /** Returns whether the node had the mark of a {@link Rehearsal} at its start. */
+  public boolean isRehearsal() {
+    return rehearsal;
   }
 
   /** The value as it may be shown. */
@@ -213,7 +226,14 @@ public final class Settings {
       }
     }
     return new Settings(
-        conf, home, mixed, fromSystemFile, fresh.warnings, fresh.ignored, fresh.unsupported);
+        conf,
+        home,
+        mixed,
+        fromSystemFile,
+        fresh.warnings,
+        fresh.ignored,
+        fresh.unsupported,
+        rehearsal);
   }
 
   /**
@@ -246,7 +266,8 @@ public final class Settings {
     if (!errors.isEmpty()) {
       throw new SettingsException(errors);
     }
-    return new Settings(conf, home, mixed, fromSystemFile, warnings, overridden, unsupported);
+    return new Settings(
+        conf, home, mixed, fromSystemFile, warnings, overridden, unsupported, rehearsal);
   }
 
   /** Returns a line for each setting of IoTDB that a new node must not ignore. */

@@ -67,6 +67,11 @@ public interface NodeConfiguration {
     return Map.of();
   }
 
+  /** See {@link Settings#isRehearsal}. */
+  default boolean isRehearsal() {
+    return false;
+  }
+
   /** The files as the process reads them. */
   static NodeConfiguration of(Reconfiguration files) {
     return new NodeConfiguration() {
@@ -93,6 +98,11 @@ public interface NodeConfiguration {
       @Override
       public Map<String, String> inheritable() throws IOException {
         return files.inheritable();
+      }
+
+      @Override
+      public boolean isRehearsal() {
+        return files.running().isRehearsal();
       }
 
       @Override

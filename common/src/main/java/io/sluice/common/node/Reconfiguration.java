@@ -4,6 +4,7 @@ import io.sluice.common.config.ClientTlsParameters;
 import io.sluice.common.config.ConfigurationChange;
 import io.sluice.common.config.Parameter;
 import io.sluice.common.config.Parameters;
+import io.sluice.common.config.Rehearsal;
 import io.sluice.common.config.Settings;
 import io.sluice.common.config.SettingsException;
 import io.sluice.common.config.StoredSettings;
@@ -133,6 +134,10 @@ public final class Reconfiguration {
    */
   public synchronized void set(ConfigurationChange change, boolean checkOnly)
       throws SettingsRefusedException {
+    if (running.isRehearsal() && change.keys().contains(Parameters.SYNC_CLOSED.key())) {
+      throw new SettingsRefusedException(
+          "Cannot change sync_closed: " + Rehearsal.NO_SENDERS + ".");
+    }
     try {
       Map<Parameter<?>, String> values = stored.read();
       change.applyTo(values);

@@ -16,6 +16,12 @@ package io.sluice.common.sync;
  *     earlier one; 0 if none has
  */
 public record AppliedPosition(long pipeNumber, long epoch, long index, long cutBy) {
+  /**
+   * The pipe number of fetched and restored points from feature level 6. Those with the earlier
+   * number 1 remove the tags of their series, as a recreated database does.
+   */
+  public static final long COPY = 2;
+
   /** A position of a source whose changesets are complete. */
   public AppliedPosition(long pipeNumber, long epoch, long index) {
     this(pipeNumber, epoch, index, 0);

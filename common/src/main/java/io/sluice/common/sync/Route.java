@@ -45,6 +45,11 @@ public record Route(List<UUID> clusters) {
     return from >= 0 && clusters.subList(from, clusters.size()).equals(last.clusters);
   }
 
+  /** Returns this route without its last cluster. It must have one. */
+  public Route beforeLast() {
+    return new Route(clusters.subList(0, clusters.size() - 1));
+  }
+
   /** This route, continued by {@code cluster}. */
   public Route then(UUID cluster) {
     List<UUID> all = new ArrayList<>(clusters);

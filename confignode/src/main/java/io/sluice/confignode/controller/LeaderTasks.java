@@ -65,7 +65,8 @@ public final class LeaderTasks implements AutoCloseable {
       long statementTimeoutMs,
       long leadPauseMs,
       NodeTls tls,
-      Supplier<Map<String, String>> settings) {}
+      Supplier<Map<String, String>> settings,
+      boolean rehearsal) {}
 
   /**
    * Calls to DataNodes under way at once; beyond it, and after closing, the caller's own thread
@@ -238,7 +239,12 @@ public final class LeaderTasks implements AutoCloseable {
             () -> Stream.concat(backups.findings().stream(), continuousQueries.findings().stream()),
             senders,
             new ProblemMonitor(
-                group::image, command -> decider.submit(command, term), registry, clock, wallClock),
+                group::image,
+                command -> decider.submit(command, term),
+                options.rehearsal(),
+                registry,
+                clock,
+                wallClock),
             clock,
             wallClock);
   }

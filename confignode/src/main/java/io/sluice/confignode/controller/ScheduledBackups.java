@@ -2,6 +2,7 @@ package io.sluice.confignode.controller;
 
 import io.sluice.common.config.BackupParameters;
 import io.sluice.common.config.Parameter;
+import io.sluice.common.config.Rehearsal;
 import io.sluice.common.file.FileTrouble;
 import io.sluice.common.net.InternalClients;
 import io.sluice.common.problem.Durations;
@@ -43,6 +44,7 @@ public final class ScheduledBackups implements AutoCloseable {
 
   private final LeaderContext context;
   private final Supplier<Map<String, String>> settings;
+  private final boolean rehearsal;
   private final BackupAttempt.Nodes nodes;
   private final MonotonicClock clock;
   private final WallClock wallClock;
@@ -66,6 +68,7 @@ public final class ScheduledBackups implements AutoCloseable {
       WallClock wallClock) {
     this.context = context;
     this.settings = options.settings();
+    this.rehearsal = options.rehearsal();
     var configNodes =
         new InternalClients<>(
             new ConfigNodeService.Client.Factory(),
@@ -78,7 +81,7 @@ public final class ScheduledBackups implements AutoCloseable {
   }
 
   void tick() {
-    if (context.image().backups().isScheduled() || !target().isEmpty()) {
+    if (!rehearsal && (context.image().backups().isScheduled() || !target().isEmpty())) {
       context.tasks().start("The backup", this::step);
     }
   }
@@ -199,6 +202,10 @@ public final class ScheduledBackups implements AutoCloseable {
 
   /** Executes START BACKUP. */
   public void request() throws StatusException {
+    if (rehearsal) {
+      throw new StatusException(
+          StatusCode.EXECUTE_ERROR, "Cannot start a backup: " + Rehearsal.NO_BACKUPS + ".");
+    }
     if (target().isEmpty()) {
       throw new StatusException(
           StatusCode.EXECUTE_ERROR,
@@ -228,6 +235,9 @@ public final class ScheduledBackups implements AutoCloseable {
                     .setSizeBytes(last.sizeBytes())
                     .setUploadedBytes(last.uploadedBytes()));
 
+    if (rehearsal) {
+      return row.setState("OFF").setMessage(Rehearsal.NO_BACKUPS);
+    }
     if (!backups.failure().isEmpty()) {
       return row.setState(doing.isPresent() ? "RETRYING" : "FAILED")
           .setMessage(doing.map(now -> now + ". Last failure: ").orElse("") + backups.failure());
@@ -242,7 +252,7 @@ public final class ScheduledBackups implements AutoCloseable {
 
   List<Finding> findings() {
     BackupsImage backups = context.image().backups();
-    if (!backups.isScheduled()) {
+    if (rehearsal || !backups.isScheduled()) {
       return List.of();
     }
     long overdueMs = BackupSchedule.overdueMs(intervalMs());

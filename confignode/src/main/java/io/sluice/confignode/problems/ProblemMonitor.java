@@ -1,6 +1,7 @@
 package io.sluice.confignode.problems;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.common.config.Rehearsal;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.problem.Finding;
 import io.sluice.common.problem.ProblemCode;
@@ -48,6 +49,7 @@ public final class ProblemMonitor implements AutoCloseable {
 
   private final Supplier<ClusterImage> image;
   private final Function<Command, CompletableFuture<?>> decide;
+  private final boolean rehearsal;
   private final MonotonicClock clock;
   private final WallClock wallClock;
   private final ProblemTracker tracker;
@@ -78,11 +80,13 @@ public final class ProblemMonitor implements AutoCloseable {
   public ProblemMonitor(
       Supplier<ClusterImage> image,
       Function<Command, CompletableFuture<?>> decide,
+      boolean rehearsal,
       MeterRegistry registry,
       MonotonicClock clock,
       WallClock wallClock) {
     this.image = image;
     this.decide = decide;
+    this.rehearsal = rehearsal;
     this.clock = clock;
     this.wallClock = wallClock;
     this.tracker = new ProblemTracker(image.get().problems().memos(Problem.class), clock.nowMs());
@@ -121,6 +125,8 @@ public final class ProblemMonitor implements AutoCloseable {
                         problem, stored.silencedUntilMs(problem, survey.epochMs())))
             .toList();
     meters.update(rows);
+    // The ping of a second copy would hide the death of the original.
+    boolean alive = serving && !image.get().backups().awaitsTakeOver();
     endpoints.forEach(
         (webhook, endpoint) -> {
           endpoint.outbox.follow(
@@ -128,7 +134,7 @@ public final class ProblemMonitor implements AutoCloseable {
               problem -> stored.silencedUntilMs(problem, survey.epochMs()).isPresent(),
               nowMs,
               survey.epochMs());
-          if (serving || webhook.format() != WebhookFormat.PING) {
+          if (!rehearsal && (alive || webhook.format() != WebhookFormat.PING)) {
             endpoint
                 .outbox
                 .take(nowMs)
@@ -223,11 +229,16 @@ public final class ProblemMonitor implements AutoCloseable {
     return ProblemConverter.shown(webhook)
         .setPending(endpoint.outbox.pending())
         .setDeliveredAtMs(endpoint.deliveredAtMs)
-        .setFailure(endpoint.failure);
+        .setFailure(rehearsal ? Rehearsal.NO_CONNECTIONS : endpoint.failure);
   }
 
   /** Sends a test message, and waits for the answer. */
   public void verify(Webhook webhook) throws StatusException {
+    if (rehearsal) {
+      throw new StatusException(
+          StatusCode.EXECUTE_ERROR,
+          "Cannot call %s: %s.".formatted(webhook, Rehearsal.NO_CONNECTIONS));
+    }
     Optional<String> failure = client.send(webhook, List.of(bodies().test(webhook.format())));
     record(webhook, endpoint(webhook), failure);
     if (failure.isPresent()) {

@@ -3,6 +3,7 @@ package io.sluice.datanode;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.config.MqttParameters;
 import io.sluice.common.config.Parameters;
+import io.sluice.common.config.Rehearsal;
 import io.sluice.common.config.Settings;
 import io.sluice.common.device.NodeReadings;
 import io.sluice.common.feature.Feature;
@@ -202,6 +203,9 @@ public final class DataNode implements AutoCloseable {
         "DataNode {} serves clients on port {}",
         cluster.nodeId(),
         node.settings.get(Parameters.DN_RPC_PORT));
+    if (node.settings.isRehearsal()) {
+      LOG.warn("Senders, backups and alerts are off: {}.", Rehearsal.NO_CONNECTIONS);
+    }
   }
 
   /** Runs before the client port opens, so that no client sees a half-provisioned node. */
@@ -311,6 +315,7 @@ public final class DataNode implements AutoCloseable {
         .watch(
             node.settings.folders(Parameters.DN_DATA_DIR),
             totalBytes -> regions.disk.shortBelow((long) (freeMin * totalBytes)));
+    host.repairFrom(new ScheduledBackupFiles(NodeConfiguration.of(node.reconfiguration)));
     regions.files.reportDamageTo(host::suspect);
     host.scrub(NodeOptions.scrub(node.settings));
     node.reconfiguration.onReload(

@@ -90,6 +90,10 @@ final class MqttStartup {
 
   private static Optional<BrokerOptions> broker(Settings settings, ClusterServices cluster)
       throws IOException {
+    if (settings.isRehearsal()) {
+      // It would take the session of the original, and acknowledge its messages.
+      return Optional.empty();
+    }
     // Every broker must accept 23 letters and digits.
     String clientId = "sluice%.8sn%d".formatted(cluster.joined.clusterId(), cluster.nodeId());
     try {

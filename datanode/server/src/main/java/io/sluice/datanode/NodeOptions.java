@@ -253,7 +253,8 @@ record NodeOptions(Settings settings) {
         receiver(),
         senderRules(settings, certificates.identity()),
         certificates,
-        settings.get(Parameters.PIPE_STREAMING));
+        settings.get(Parameters.PIPE_STREAMING),
+        settings.isRehearsal());
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.sluice.datanode;
 
+import io.sluice.common.config.Rehearsal;
 import io.sluice.common.config.Settings;
 import io.sluice.datanode.collector.config.ServerAccess;
 import io.sluice.datanode.collector.port.Connector;
@@ -47,6 +48,9 @@ final class OpcUaLibrary implements Connector {
   @Override
   public ServerSession connect(ServerAccess server, Settings node, String ticket)
       throws IOException {
+    if (node.isRehearsal()) {
+      throw new IOException(Rehearsal.NO_CONNECTIONS);
+    }
     try {
       return load().connect(server, node, ticket);
     } catch (LinkageError | ServiceConfigurationError | NoSuchElementException e) {

@@ -3,6 +3,7 @@ package io.sluice.maintenance.backup;
 import io.sluice.common.backup.BackupReport;
 import io.sluice.common.config.BackupParameters;
 import io.sluice.common.config.Parameters;
+import io.sluice.common.config.Rehearsal;
 import io.sluice.common.config.Settings;
 import io.sluice.common.node.UnfinishedCommand;
 import io.sluice.common.rpc.BackupJob;
@@ -225,6 +226,10 @@ public record TargetCommands(Settings settings, Path conf, PrintStream out) {
   }
 
   private ObjectStore openStore() throws IOException {
+    if (settings.isRehearsal()) {
+      throw new IOException(
+          Rehearsal.NO_BACKUPS + ". See \"Rehearse a restore\" in docs/operate/backup.md.");
+    }
     ObjectStore store = ObjectStore.open(requireTarget(), settings.home());
     if (store instanceof DirectoryStore directory) {
       NodeCopy.requireOutside(directory.root(), settings, conf);

@@ -6,6 +6,7 @@ import io.sluice.common.thread.Backoff;
 import io.sluice.common.time.MonotonicClock;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +34,7 @@ public final class PatientStore implements ObjectStore {
   /** A store that has never answered may have the wrong address. */
   private static final long FIRST_ANSWER_MS_MAX = 45_000;
 
+  private static final long PAUSE_MS_MAX = 4_000;
   private static final long WARNING_INTERVAL_MS = 30_000;
 
   private final ObjectStore store;
@@ -66,6 +68,13 @@ public final class PatientStore implements ObjectStore {
     this.pauseMsMax = pauseMsMax;
     this.clock = clock;
     this.warnings = warnings;
+  }
+
+  /** Opens a bucket, or a directory relative to {@code base}. */
+  public static PatientStore open(
+      String location, Path base, Duration patience, Consumer<String> warnings) throws IOException {
+    return new PatientStore(
+        ObjectStore.open(location, base), patience, PAUSE_MS_MAX, MonotonicClock.SYSTEM, warnings);
   }
 
   @Override

@@ -27,20 +27,26 @@ public final class RepositoryReader implements BackupSource {
   /** Opens a repository that has a complete backup. Closing the reader closes the store. */
   public RepositoryReader(Repository repository) throws IOException {
     this.repository = repository;
-    var stored = new StoredCatalog(repository);
-    Optional<BackupCatalog> catalog = stored.content();
-    if (catalog.isEmpty()) {
-      catalog = Optional.of(stored.rebuilt());
-      LOG.warn(
-          "{} is missing or damaged, so the backups were found by their indexes. sluice backup --take-over rebuilds it.",
-          repository.placeOf(StoredCatalog.NAME));
-    }
-    catalog.get().backups().forEach(backup -> indexes.put(backup.number(), backup.index()));
+    backupsIn(repository).forEach(backup -> indexes.put(backup.number(), backup.index()));
     if (indexes.isEmpty()) {
       throw new IOException(
           repository.store() + " has no complete backup yet. SHOW BACKUP reports why.");
     }
     this.chunks = new RepositoryChunks(repository, repository.list(), 0, name -> false);
+  }
+
+  /** Returns the complete backups. It lists the objects only if the catalog is damaged. */
+  public static List<BackupCatalog.Entry> backupsIn(Repository repository) throws IOException {
+    var stored = new StoredCatalog(repository);
+    Optional<BackupCatalog> catalog = stored.content();
+    if (catalog.isPresent()) {
+      return catalog.get().backups();
+    }
+    BackupCatalog rebuilt = stored.rebuilt();
+    LOG.warn(
+        "{} is missing or damaged, so the backups were found by their indexes. sluice backup --take-over rebuilds it.",
+        repository.placeOf(StoredCatalog.NAME));
+    return rebuilt.backups();
   }
 
   /** Returns whether a directory holds a repository. */

@@ -2,6 +2,7 @@ package io.sluice.maintenance.restore;
 
 import io.sluice.common.config.BackupParameters;
 import io.sluice.common.config.Parameters;
+import io.sluice.common.config.Rehearsal;
 import io.sluice.common.config.Settings;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.file.FileTrouble;
@@ -68,6 +69,7 @@ public final class Restore {
    * @param key of encrypted backups
    * @param standalone whether the node gets the data of the whole cluster
    * @param closed whether the restored node admits no sender
+   * @param rehearsal whether the node becomes a {@link Rehearsal}; requires the previous two
    * @param acceptsDamage whether to give up what can be neither read nor rebuilt
    * @param environment {@code SLUICE_<key>} overrides a directory, as it does for a node
    */
@@ -80,6 +82,7 @@ public final class Restore {
       Optional<BackupKey> key,
       boolean standalone,
       boolean closed,
+      boolean rehearsal,
       boolean acceptsDamage,
       Map<String, String> environment) {}
 
@@ -112,6 +115,12 @@ public final class Restore {
                   + " Find an intact backup with check-backup, and restore it with --backup N, which loses the writes since that backup.",
           e);
     }
+    request.key().ifPresent(key -> keepKey(key, request, out));
+    if (request.rehearsal()) {
+      out.println(
+          "This copy is a rehearsal. It admits no sender, makes no backup, and contacts no webhook, sink, broker or OPC UA server.");
+      return;
+    }
     if (request.closed()) {
       out.println(
           "The node admits no sender until you run: SET CONFIGURATION 'sync_closed'='false'");
@@ -121,17 +130,18 @@ public final class Restore {
         out.println(
             "WARNING: There are later backups. The edges cannot send again what these contain if it has expired there. backup --take-over therefore needs --accept-loss.");
       }
-      resumeBackups(request, out);
+      out.println(
+          "The cluster makes no backups and sends no ping until you run: sluice backup --take-over");
     }
   }
 
   /** The key file is usually not in a directory that a backup contains. */
-  private static void resumeBackups(Request request, PrintStream out) {
+  private static void keepKey(BackupKey key, Request request, PrintStream out) {
     try {
       Settings settings = NodeHome.settings(request.home(), request.conf(), request.environment());
       Path file = settings.belowHome(settings.get(BackupParameters.KEY_FILE));
       if (Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
-        request.key().orElseThrow().write(file);
+        key.write(file);
       }
       if (settings.get(BackupParameters.TARGET).isEmpty()) {
         out.println(
@@ -140,7 +150,6 @@ public final class Restore {
     } catch (IOException e) {
       out.println("WARNING: Copy the key to backup_key_file yourself: " + FileTrouble.textOf(e));
     }
-    out.println("The cluster makes no backups until you run: sluice backup --take-over");
   }
 
   private static NodeBackup select(BackupIndex index, OptionalInt id) throws IOException {
@@ -226,6 +235,9 @@ public final class Restore {
       StandaloneCopy.convert(request, node, cluster, destination, out);
     }
     lists.keep(formerLists, out);
+    if (request.rehearsal()) {
+      new Rehearsal(destination.directory(Parameters.CN_SYSTEM_DIR)).mark();
+    }
     if (request.closed()) {
       destination.changeStoredSettings(values -> values.put(Parameters.SYNC_CLOSED, "true"));
     }

@@ -103,7 +103,7 @@ public record NodeBackup(
   }
 
   /** Returns a view of the files in a directory and its subdirectories. */
-  static SortedMap<String, StoredFile> below(
+  public static SortedMap<String, StoredFile> below(
       NavigableMap<String, StoredFile> files, String directory) {
     return files.subMap(directory + '/', directory + (char) ('/' + 1));
   }

@@ -91,6 +91,7 @@ statement
   | UNPIN (REGIONS | REGION INT (COMMA INT)*)                                             # unpinRegions
   | SHOW BALANCER                                                                         # showBalancer
     | SHOW BACKUP                                                                           # showBackup
+    | SHOW BACKUPS (IN STRING)?                                                             # showBackups
     | START BACKUP                                                                          # startBackup
   | REMOVE (DATANODE | DATANODES) INT (COMMA INT)*                                        # removeDataNodes
   | REMOVE CONFIGNODE INT                                                                 # removeConfigNode
@@ -115,6 +116,8 @@ statement
   | management                                                                            # managementStatement
   | problems                                                                              # problemStatement
   | FETCH PIPE identifier WHERE condition DETACHED?                                       # fetchPipe
+  | RESTORE (DATABASE | TIMESERIES)? series+=path (COMMA series+=path)* FROM BACKUP INT? (IN STRING)?
+      (WHERE condition)? (INTO into=path)? DETACHED?                                      # restore
   | SHOW TASKS                                                                            # showTasks
   | CREATE AUTHORITY (WITH attribute (COMMA? attribute)*)?                                # createAuthority
   | CREATE JOIN TOKEN (WITH attribute (COMMA? attribute)*)?                               # createJoinToken
@@ -314,7 +317,7 @@ keyword
   | SOFFSET | START | STATEFUL | STATELESS | STOP | STORAGE | SYSTEM | TAGS | TASK | TASKS | TEMPLATE | TEMPLATES
   | THEN | TIMEOUT | TIMESERIES | TIME_ZONE | TO | TRIGGER | TRIGGERS | TRUE | TTL | UNSET | UPSERT | URLS | USER
   | AUTHORITY | JOIN | TOKEN | TOKENS | OUTAGES | REQUEST | REQUESTS | RESET | REVERT | SETTINGS | VERSIONS
-  | ANALYZE | ESCAPE | VERBOSE | TYPE | BACKUP | BALANCER | CANCEL | MIGRATIONS | UNPIN | USAGE | COLLECTORS
+  | ANALYZE | ESCAPE | VERBOSE | TYPE | BACKUP | BACKUPS | RESTORE | BALANCER | CANCEL | MIGRATIONS | UNPIN | USAGE | COLLECTORS
   | HOLD | PROBLEMS | SILENCE | SILENCES | WEBHOOK | WEBHOOKS | HISTORY | HOURS | PROBLEM | RETIRE | WORKING
   | USING | VALUES | VARIABLES | VERIFY | VERSION | WHEN | WHERE | WITH
   ;

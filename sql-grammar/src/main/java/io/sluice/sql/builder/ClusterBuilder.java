@@ -272,6 +272,11 @@ abstract class ClusterBuilder extends SqlGrammarBaseVisitor<Statement> {
   }
 
   @Override
+  public Statement visitShowBackups(SqlGrammar.ShowBackupsContext context) {
+    return new TaskStatement.ShowBackups(RestoreBuilder.location(context.STRING()));
+  }
+
+  @Override
   public Statement visitStartBackup(SqlGrammar.StartBackupContext context) {
     return new ClusterStatement.StartBackup();
   }

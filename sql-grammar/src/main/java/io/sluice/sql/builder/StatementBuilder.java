@@ -351,6 +351,11 @@ public final class StatementBuilder extends ClusterBuilder {
   }
 
   @Override
+  public Statement visitRestore(SqlGrammar.RestoreContext context) {
+    return RestoreBuilder.restore(context, moment);
+  }
+
+  @Override
   public Statement visitShowTasks(SqlGrammar.ShowTasksContext context) {
     return new TaskStatement.ShowAll();
   }

@@ -2,6 +2,7 @@ package io.sluice.sql.statement;
 
 import io.sluice.common.time.TimeRange;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Statements that may run for hours, as background tasks, and those about such tasks. */
 public sealed interface TaskStatement extends Statement {
@@ -64,6 +65,42 @@ public sealed interface TaskStatement extends Statement {
       return "REPAIR " + named(regions) + (force ? " FORCE" : "");
     }
   }
+
+  /**
+   * RESTORE pattern, ... FROM BACKUP number [IN location] [WHERE condition] [INTO prefix]
+   * [DETACHED].
+   *
+   * @param location empty for {@code backup_target}
+   * @param prefix replaces {@code root} in every path
+   */
+  record Restore(
+      List<List<String>> patterns,
+      int backup,
+      String location,
+      TimeRange times,
+      List<String> prefix,
+      boolean detached)
+      implements Run {
+    @Override
+    public String text() {
+      return "RESTORE "
+          + patterns.stream()
+              .map(nodes -> String.join(".", nodes))
+              .collect(Collectors.joining(", "))
+          + " FROM BACKUP "
+          + backup
+          + (location.isEmpty() ? "" : " IN '" + location.replace("'", "''") + "'")
+          + where(times)
+          + (prefix.size() == 1 ? "" : " INTO " + String.join(".", prefix));
+    }
+  }
+
+  /**
+   * SHOW BACKUPS [IN location].
+   *
+   * @param location empty for {@code backup_target}
+   */
+  record ShowBackups(String location) implements TaskStatement {}
 
   /** SHOW TASKS: of all DataNodes. */
   record ShowAll() implements TaskStatement {}

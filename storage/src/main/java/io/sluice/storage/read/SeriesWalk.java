@@ -18,10 +18,16 @@ public final class SeriesWalk implements AutoCloseable {
   /** Begins before the first point. The view stays open when the walk is closed. */
   public SeriesWalk(RegionReader reader, RegionView view, SeriesInfo series, TimeRange times)
       throws StatusException {
-    this.rows =
+    this(
         reader.scan(
             ViewPart.sparing(view, Set.of()),
-            new ScanRequest(List.of(series.key()), List.of(series.spec().type()), times, false, 0));
+            new ScanRequest(
+                List.of(series.key()), List.of(series.spec().type()), times, false, 0)));
+  }
+
+  /** Takes over an ascending scan of one series. */
+  public SeriesWalk(RowBlocks rows) {
+    this.rows = rows;
   }
 
   /** Moves to the next point, and returns whether there is one. */

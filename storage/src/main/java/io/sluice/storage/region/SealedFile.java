@@ -32,4 +32,9 @@ public record SealedFile(
   public SealedFile withTimes(TimeRange part) {
     return new SealedFile(start, end, path, lengthBytes, crc32c, part, route);
   }
+
+  /** Describes a copy of this file. */
+  public SealedFile at(Path copy) {
+    return new SealedFile(start, end, copy, lengthBytes, crc32c, times, route);
+  }
 }

@@ -1,5 +1,6 @@
 package io.sluice.sync.sender;
 
+import io.netty.channel.Channel;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.device.NodeReadings;
 import io.sluice.common.node.NodeProblems;
@@ -94,6 +95,9 @@ public final class SyncSender implements AutoCloseable {
    * The running feeds by region. Replaced as a whole, since regions read it on their write path.
    */
   private volatile Map<UUID, List<Feed>> running = Map.of();
+
+  /** Why this sender must not connect to any sink. */
+  private volatile Optional<String> isolation = Optional.empty();
 
   private Optional<OwnProcess> process = Optional.empty();
   private SyncSenderOptions options;
@@ -231,7 +235,7 @@ public final class SyncSender implements AutoCloseable {
             schedulers.computeIfAbsent(spec.sinkName(), name -> new LinkScheduler()),
             contexts,
             handshakes,
-            runtime::newSocket);
+            this::newSocket);
 
     terms.repeat(new PipeDrops(regions.clusterId(), spec.number(), spec.scope().prefix(), drops));
     terms.announce(regions.precision());
@@ -568,6 +572,15 @@ public final class SyncSender implements AutoCloseable {
         .anyMatch(pipe -> pipe.sink().equals(address) && pipe.iotdb().inUse());
   }
 
+  /** Makes all later connections fail with this reason. */
+  public void isolate(String reason) {
+    isolation = Optional.of(reason);
+  }
+
+  private Channel newSocket() {
+    return isolation.<Channel>map(RefusingSocket::new).orElseGet(runtime::newSocket);
+  }
+
   private CurrentTerms anonymous(SinkTarget target) {
     return new CurrentTerms(
         new SinkTerms(null, Compression.NONE, 0, target.trustStore()).with(target.link()),
@@ -576,7 +589,7 @@ public final class SyncSender implements AutoCloseable {
         new LinkScheduler(),
         contexts,
         handshakes,
-        runtime::newSocket);
+        this::newSocket);
   }
 
   /**

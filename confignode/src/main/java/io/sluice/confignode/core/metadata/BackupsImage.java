@@ -43,6 +43,11 @@ public record BackupsImage(
     return restore.orElse(cluster);
   }
 
+  /** Returns whether this is a restored copy that has yet to continue the scheduled backups. */
+  public boolean awaitsTakeOver() {
+    return restore.isPresent() && isScheduled() && last.isEmpty();
+  }
+
   public long completed() {
     return last.map(Completed::round).orElse(0L);
   }

@@ -103,6 +103,8 @@ public final class StatementNeeds {
           Map.entry(TaskStatement.VerifyPipe.class, Need.of(Privilege.MAINTAIN)),
           Map.entry(TaskStatement.RepairPipe.class, Need.of(Privilege.MAINTAIN)),
           Map.entry(TaskStatement.FetchPipe.class, Need.of(Privilege.MAINTAIN)),
+          Map.entry(TaskStatement.Restore.class, Need.ROOT),
+          Map.entry(TaskStatement.ShowBackups.class, Need.ROOT),
           Map.entry(TaskStatement.RepairRegions.class, Need.of(Privilege.MAINTAIN)),
           Map.entry(TaskStatement.Scrub.class, Need.of(Privilege.MAINTAIN)),
           Map.entry(TaskStatement.ShowAll.class, Need.of(Privilege.MAINTAIN)),

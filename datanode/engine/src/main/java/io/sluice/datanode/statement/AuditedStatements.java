@@ -44,6 +44,7 @@ final class AuditedStatements {
           TtlStatement.Unset.class,
           TaskStatement.RepairPipe.class,
           TaskStatement.RepairRegions.class,
+          TaskStatement.Restore.class,
           ContinuousQueryStatement.Drop.class,
           ContinuousQueryStatement.Recompute.class,
           UserStatement.Drop.class,

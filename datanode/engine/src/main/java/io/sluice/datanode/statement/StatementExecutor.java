@@ -263,7 +263,9 @@ public final class StatementExecutor {
             verification,
             new PipeFetch(sent, ports.history()),
             ports.scrub(),
-            new RegionRepair(regions));
+            new RegionRepair(regions),
+            new RestoreStatements(
+                regions, ports.configNode(), ports.configuration(), options.loadScratch()));
     this.quotas = new QuotaStatements(ports.regions(), ports.configNode());
     this.openQueries = new QueryStatements(ports.running());
     this.users = new UserStatements(ports.configNode(), ports.regions());

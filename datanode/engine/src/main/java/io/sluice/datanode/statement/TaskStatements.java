@@ -22,8 +22,8 @@ import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
 
 /**
- * Executes VERIFY PIPE, REPAIR PIPE, FETCH PIPE, REPAIR REGIONS and SCRUB as background tasks,
- * whether their client waits or not, and statements about tasks. Thread-safe.
+ * Executes VERIFY PIPE, REPAIR PIPE, FETCH PIPE, REPAIR REGIONS, RESTORE and SCRUB as background
+ * tasks, whether their client waits or not, and statements about tasks. Thread-safe.
  */
 final class TaskStatements {
   private final BackgroundTasks tasks;
@@ -33,6 +33,7 @@ final class TaskStatements {
   private final PipeFetch fetch;
   private final ClusterScrub scrub;
   private final RegionRepair regionRepair;
+  private final RestoreStatements restores;
 
   /**
    * @param tasks of this node
@@ -44,7 +45,9 @@ final class TaskStatements {
       PipeVerification verification,
       PipeFetch fetch,
       ClusterScrub scrub,
-      RegionRepair regionRepair) {
+      RegionRepair regionRepair,
+      RestoreStatements restores) {
+    this.restores = restores;
     this.regionRepair = regionRepair;
     this.fetch = fetch;
     this.tasks = tasks;
@@ -58,6 +61,9 @@ final class TaskStatements {
       throws StatusException {
     if (statement instanceof TaskStatement.Run run) {
       return run(run, context);
+    }
+    if (statement instanceof TaskStatement.ShowBackups backups) {
+      return restores.list(backups, context.zone());
     }
     if (statement instanceof TaskStatement.Show show) {
       return rows(clusterTasks.result(show.task()));
@@ -94,6 +100,9 @@ final class TaskStatements {
     }
     if (run instanceof TaskStatement.FetchPipe history) {
       return fetch.execute(history, progress);
+    }
+    if (run instanceof TaskStatement.Restore restore) {
+      return restores.restore(restore, zone, progress);
     }
     if (run instanceof TaskStatement.RepairRegions repair) {
       return regionRepair.execute(repair, zone, progress);

@@ -11,6 +11,7 @@ import io.sluice.datanode.statement.FakeCluster;
 import io.sluice.sql.SqlParser;
 import io.sluice.sql.refusal.SqlException;
 import io.sluice.sql.statement.Statement;
+import io.sluice.sql.statement.TaskStatement;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -255,7 +256,8 @@ class StatementNeedsTest {
   /** A new one that is not listed would be root's alone. */
   @Test
   void everyStatementIsAmongThem() throws SqlException {
-    Set<Class<?>> shown = new HashSet<>();
+    Set<Class<?>> shown =
+        new HashSet<>(Set.of(TaskStatement.Restore.class, TaskStatement.ShowBackups.class));
     for (String line : NEEDS) {
       shown.add(SqlParser.parse(line.split(" \\| ")[0], TimeBase.UTC_MS, Instant.EPOCH).getClass());
     }
@@ -277,6 +279,15 @@ class StatementNeedsTest {
   void onlyRootChangesWhoHasAccess() {
     for (String change : List.of("'ip_white_list'='0.0.0.0/0'", "'enable_thrift_ssl'=DEFAULT")) {
       String sql = "SET CONFIGURATION 'sync_backlog_bytes_max'='1' " + change;
+      assertThat(refusal(sql, ALL_PRIVILEGES)).isEqualTo("only root may do this");
+      assertThat(refusal(sql, Rights.OF_ROOT)).isEqualTo("-");
+    }
+  }
+
+  /** A backup has the series of all users, also those that were deleted. */
+  @Test
+  void onlyRootReadsBackups() {
+    for (String sql : List.of("RESTORE root.a.** FROM BACKUP 1", "SHOW BACKUPS")) {
       assertThat(refusal(sql, ALL_PRIVILEGES)).isEqualTo("only root may do this");
       assertThat(refusal(sql, Rights.OF_ROOT)).isEqualTo("-");
     }

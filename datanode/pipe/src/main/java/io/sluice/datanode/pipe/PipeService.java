@@ -1,5 +1,6 @@
 package io.sluice.datanode.pipe;
 
+import io.sluice.common.config.Rehearsal;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.node.NodeProblems;
@@ -133,6 +134,9 @@ public final class PipeService implements AutoCloseable {
             clusterRegions.precision());
     sources.poll();
     sender = new SyncSender(options.sender(), sources, options.contexts(), clock);
+    if (options.rehearsal()) {
+      sender.isolate(Rehearsal.NO_CONNECTIONS);
+    }
     sender.repeatDrops(new CatalogDrops(clusterRegions::catalog));
     sender.identifyAs(options.dataNode());
     history = new HistoryFetch(sender, clusterRegions, files.writer(), parts);

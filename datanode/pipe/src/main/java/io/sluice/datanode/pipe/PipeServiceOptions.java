@@ -17,6 +17,7 @@ import java.util.UUID;
  * @param rules for senders of other clusters
  * @param contexts TLS settings for sinks
  * @param streaming whether pipes that have caught up send rows instead of files
+ * @param rehearsal whether no pipe may connect to its sink
  */
 public record PipeServiceOptions(
     UUID clusterId,
@@ -26,4 +27,5 @@ public record PipeServiceOptions(
     SyncReceiverOptions receiver,
     SenderRules rules,
     TlsContexts contexts,
-    boolean streaming) {}
+    boolean streaming,
+    boolean rehearsal) {}

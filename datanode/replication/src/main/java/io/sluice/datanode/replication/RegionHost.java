@@ -18,6 +18,7 @@ import io.sluice.datanode.replication.replica.ReplicaContext;
 import io.sluice.datanode.replication.replica.SchemaAdmission;
 import io.sluice.datanode.replication.replica.SealPace;
 import io.sluice.datanode.replication.replica.SpaceLimits;
+import io.sluice.datanode.replication.scrub.BackedUpFiles;
 import io.sluice.datanode.replication.scrub.ScrubFigures;
 import io.sluice.datanode.replication.scrub.Scrubber;
 import io.sluice.storage.region.DurableImage;
@@ -259,6 +260,11 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
   /** From now on sealed files are looked at so often, and so fast. */
   public void scrub(ScrubOptions pace) {
     scrubber.pace(pace);
+  }
+
+  /** Sets the source of the corrupt files that no replica can supply. */
+  public void repairFrom(BackedUpFiles backups) {
+    scrubber.repairFrom(backups);
   }
 
   @Override

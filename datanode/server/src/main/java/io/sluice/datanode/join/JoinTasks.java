@@ -38,13 +38,15 @@ public final class JoinTasks implements AutoCloseable {
           authorities.poll();
           authority.maintain();
         });
-    asBox.repeat(
-        0,
-        INTERVAL_MS,
-        () -> {
-          joins.poll();
-          renewer.poll();
-        });
+    if (!settings.isRehearsal()) {
+      asBox.repeat(
+          0,
+          INTERVAL_MS,
+          () -> {
+            joins.poll();
+            renewer.poll();
+          });
+    }
   }
 
   @Override

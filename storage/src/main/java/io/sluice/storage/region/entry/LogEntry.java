@@ -119,7 +119,29 @@ public sealed interface LogEntry {
    */
   record LoadProperties(
       Source source, PropertyPosition expect, PropertyPosition set, List<PropertyUpdate> updates)
-      implements LogEntry {}
+      implements LogEntry {
+
+    /**
+     * Returns an entry that creates the missing series, and adds the properties that the region
+     * lacks. Those of {@link Source#LOAD} become this cluster's own.
+     */
+    public static LoadProperties restored(Source source, List<PropertyUpdate> updates) {
+      return new LoadProperties(source, PropertyPosition.NONE, PropertyPosition.NONE, updates);
+    }
+
+    /** Returns whether the entry comes from a backup. It then has no position. */
+    public boolean isRestored() {
+      return set.equals(PropertyPosition.NONE);
+    }
+
+    /** Returns the series that the entry creates if they are missing. */
+    public List<SeriesInfo> defined() {
+      return updates.stream()
+          .filter(update -> isRestored() || !update.layers().isEmpty())
+          .map(PropertyUpdate::series)
+          .toList();
+    }
+  }
 
   /** An entry that deletes points. */
   sealed interface Deleting extends LogEntry {
@@ -245,6 +267,11 @@ public sealed interface LogEntry {
 
     /** Returns the smallest and the largest timestamp. */
     TimeRange range();
+
+    /** Returns whether a fetch or a restore brings the points, and keeps their series' tags. */
+    default boolean isCopy() {
+      return source().isFetch() && set().pipeNumber() == AppliedPosition.COPY;
+    }
 
     /** Returns how the points came here. */
     default Route route() {

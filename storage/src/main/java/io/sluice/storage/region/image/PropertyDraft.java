@@ -67,6 +67,41 @@ final class PropertyDraft {
     }
   }
 
+  /**
+   * Adds the properties of an existing series from a backup. They replace nothing that their source
+   * has set since.
+   */
+  void restore(Source source, PropertyUpdate update) {
+    if (update.layers().isEmpty()) {
+      return;
+    }
+    SeriesKey key = update.series().key();
+    PropertySources now = PropertyMerge.sources(image, image.series(key).orElseThrow());
+    if (source.equals(Source.LOAD)) {
+      SeriesProperties own = completed(key, now.own(), update.layers().get(0).properties());
+      if (!own.equals(now.own())) {
+        merge(key, new PropertySources(own, now.received(), null));
+      }
+    } else if (now.received().stream()
+        .noneMatch(one -> one.source().clusterId().equals(source.clusterId()))) {
+      receive(source, update);
+    }
+  }
+
+  private SeriesProperties completed(SeriesKey key, SeriesProperties own, SeriesProperties former) {
+    Set<String> present = keys(own);
+    SeriesProperties missing = filter(former, name -> !present.contains(name));
+    Map<String, String> tags = new HashMap<>(own.tags());
+    Map<String, String> attributes = new HashMap<>(own.attributes());
+    if (own.length() + missing.length() <= SeriesProperties.LENGTH_MAX) {
+      tags.putAll(missing.tags());
+      attributes.putAll(missing.attributes());
+    }
+    boolean getsAlias =
+        own.alias() == null && former.alias() != null && isFreeFor(key, former.alias());
+    return own.with(tags, attributes).withAlias(getsAlias ? former.alias() : own.alias());
+  }
+
   /** Removes some of the received properties of a series. */
   void withdraw(SeriesKey key, Predicate<Received> withdrawn) {
     PropertySources sources = image.receivedProperties().series().get(key);

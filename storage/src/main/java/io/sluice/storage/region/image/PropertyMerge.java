@@ -53,7 +53,8 @@ public final class PropertyMerge {
         .shown;
   }
 
-  static PropertySources sources(RegionImage image, SeriesInfo series) {
+  /** Returns where the properties of a series come from. */
+  public static PropertySources sources(RegionImage image, SeriesInfo series) {
     PropertySources known = image.receivedProperties().series().get(series.key());
     return known != null ? known : new PropertySources(series.properties(), List.of(), null);
   }

@@ -68,6 +68,9 @@ public final class ReplicatedPropertyRules {
     if (image.dropped()) {
       return Decision.answer(EntryRules.dropped());
     }
+    if (load.isRestored()) {
+      return restore(image, index, load);
+    }
     PropertyPosition position = image.receivedProperties().position(load.source());
     if (position.equals(load.set())) {
       return Decision.answer(new Applied(index));
@@ -92,6 +95,17 @@ public final class ReplicatedPropertyRules {
     return new Decision(new Applied(index), draft.changes(), Set.of(), false, changesData);
   }
 
+  private static Decision restore(RegionImage image, long index, LoadProperties load) {
+    var draft = new PropertyDraft(image);
+    List<SeriesConflict> conflicts = createSeries(draft, load);
+    if (!conflicts.isEmpty()) {
+      return Decision.answer(new Conflicts(conflicts));
+    }
+    load.updates().forEach(update -> draft.restore(load.source(), update));
+    return new Decision(
+        new Applied(index), draft.changes(), Set.of(), false, !draft.changes().isEmpty());
+  }
+
   /**
    * A deletion that is newer than the properties may have removed one of their series. A sender
    * raises {@code cutBy} before each deletion, so newer rows alone do not count.
@@ -103,13 +117,9 @@ public final class ReplicatedPropertyRules {
         && Math.min(points.index(), points.cutBy()) > load.set().logIndex();
   }
 
-  /** Creates the missing series that have properties, and returns those that do not fit. */
+  /** Creates the missing series, and returns those that do not fit. */
   private static List<SeriesConflict> createSeries(PropertyDraft draft, LoadProperties load) {
-    List<SeriesInfo> described =
-        load.updates().stream()
-            .filter(update -> !update.layers().isEmpty())
-            .map(PropertyUpdate::series)
-            .toList();
+    List<SeriesInfo> described = load.defined();
     described.forEach(series -> draft.freeName(series.key()));
     RegionImage image = draft.image();
     var created = new SchemaDraft(image.schema(), load.source().clusterId());
@@ -133,7 +143,7 @@ public final class ReplicatedPropertyRules {
   private static Decision decideWithReceived(RegionImage image, long index, LogEntry entry) {
     var draft = new PropertyDraft(image);
     if (entry instanceof LogEntry.LoadPoints load) {
-      load.series().forEach(series -> prepareForPoints(draft, load.source(), series.key()));
+      load.series().forEach(series -> prepareForPoints(draft, load, series.key()));
     }
     Decision decision = EntryRules.decide(draft.image(), index, entry);
     if (!decision.changesData()) {
@@ -152,11 +162,16 @@ public final class ReplicatedPropertyRules {
   }
 
   /** A series comes from another region of its sender only if its database was created again. */
-  private static void prepareForPoints(PropertyDraft draft, Source source, SeriesKey series) {
+  private static void prepareForPoints(
+      PropertyDraft draft, LogEntry.LoadPoints load, SeriesKey series) {
     draft.freeName(series);
-    draft.withdraw(
-        series,
-        old -> old.source().clusterId().equals(source.clusterId()) && !old.source().equals(source));
+    Source source = load.source();
+    if (!load.isCopy()) {
+      draft.withdraw(
+          series,
+          old ->
+              old.source().clusterId().equals(source.clusterId()) && !old.source().equals(source));
+    }
   }
 
   private static void alter(PropertyDraft draft, LogEntry.AlterSeries alter, Decision decision) {

@@ -52,9 +52,7 @@ public final class SchemaGrowth {
     } else if (entry instanceof LogEntry.StartPropertyJournal) {
       growth.heapBytes = measure(image, entry);
     } else if (entry instanceof LogEntry.LoadProperties load) {
-      load.updates().stream()
-          .filter(update -> !update.layers().isEmpty())
-          .forEach(update -> growth.addSeries(update.series()));
+      load.defined().forEach(growth::addSeries);
       growth.heapBytes = measure(image, load);
     }
     return growth;

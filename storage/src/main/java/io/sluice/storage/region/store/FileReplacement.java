@@ -68,15 +68,7 @@ public final class FileReplacement {
       }
       Path target = folder.repaired(file.end());
       Files.move(file.path(), target, StandardCopyOption.ATOMIC_MOVE);
-      placed.add(
-          new SealedFile(
-              file.start(),
-              file.end(),
-              target,
-              file.lengthBytes(),
-              file.crc32c(),
-              file.times(),
-              file.route()));
+      placed.add(file.at(target));
     }
     DurableFiles.syncFolder(folder.files());
     return placed;

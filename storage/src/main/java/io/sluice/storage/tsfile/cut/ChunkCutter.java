@@ -70,12 +70,31 @@ public final class ChunkCutter implements TsFileCutter {
       long firstTime,
       Function<SeriesKey, List<TimeRange>> hidden)
       throws IOException {
-    try (OpenTsFile in = OpenTsFile.open(source);
-        NewTsFile out = new NewTsFile(target, dialectOfCopy(in, dialect))) {
+    try (OpenTsFile in = OpenTsFile.open(source)) {
+      return copy(in, target, dialect, rename.andThen(Optional::of), firstTime, hidden);
+    }
+  }
+
+  /**
+   * Like {@link #temporaryCopy}, for a file that is open.
+   *
+   * @param rename returns nothing for a device that is omitted, whose chunks are then not read
+   */
+  public Optional<SealedFileWriter.Facts> copy(
+      OpenTsFile in,
+      Path target,
+      TsFileDialect dialect,
+      Function<String, Optional<String>> rename,
+      long firstTime,
+      Function<SeriesKey, List<TimeRange>> hidden)
+      throws IOException {
+    try (NewTsFile out = new NewTsFile(target, dialectOfCopy(in, dialect))) {
       // The index needs ascending IDs, and renaming can change their order.
       Map<IDeviceID, IDeviceID> sourceIds = new TreeMap<>();
       for (IDeviceID id : in.devices()) {
-        sourceIds.put(DeviceIds.of(dialect.device(rename.apply(DeviceIds.pathOf(id)))), id);
+        rename
+            .apply(DeviceIds.pathOf(id))
+            .ifPresent(path -> sourceIds.put(DeviceIds.of(dialect.device(path)), id));
       }
       for (Map.Entry<IDeviceID, IDeviceID> device : sourceIds.entrySet()) {
         copyDevice(in, device.getValue(), out, device.getKey(), firstTime, hidden);

@@ -3,6 +3,7 @@ package io.sluice.storage.tsfile.read;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.storage.tsfile.Definitions;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
@@ -44,22 +45,48 @@ public final class OpenTsFile implements FileBytes, AutoCloseable {
   private final Path path;
   private final FileChannel channel;
   private final long lengthBytes;
+  private final Filler filler;
   private TsFileSequenceReader index;
   private Definitions definitions;
 
   /** Null unless reads are verified block by block. */
   private volatile BlockVerifier blocks;
 
-  private OpenTsFile(Path path, FileChannel channel) throws IOException {
+  /** Writes the bytes of a file when they are first needed. */
+  @FunctionalInterface
+  public interface Filler {
+    /** Returns when the file has those of the given bytes that lie within its length. */
+    void fill(long offset, int length) throws IOException;
+  }
+
+  private OpenTsFile(Path path, FileChannel channel, Filler filler) throws IOException {
+    this.filler = filler;
     this.path = path;
     this.channel = channel;
     this.lengthBytes = channel.size();
   }
 
   public static OpenTsFile open(Path path) throws IOException {
+    return open(path, (offset, length) -> {});
+  }
+
+  /**
+   * Creates a file of a region whose bytes are elsewhere, and opens it. Its unread parts take no
+   * space.
+   */
+  public static OpenTsFile onDemand(Path path, long lengthBytes, Filler filler) throws IOException {
+    try (var file = new RandomAccessFile(path.toFile(), "rw")) {
+      file.setLength(lengthBytes);
+      file.writeBytes(TSFileConfig.MAGIC_STRING);
+      file.write(TSFileConfig.VERSION_NUMBER);
+    }
+    return open(path, filler);
+  }
+
+  private static OpenTsFile open(Path path, Filler filler) throws IOException {
     FileChannel channel = FileChannel.open(path, StandardOpenOption.READ);
     try {
-      return new OpenTsFile(path, channel);
+      return new OpenTsFile(path, channel, filler);
     } catch (IOException e) {
       channel.close();
       throw e;
@@ -192,6 +219,7 @@ public final class OpenTsFile implements FileBytes, AutoCloseable {
 
   /** Must precede each read from the channel whose bytes are interpreted. */
   void verify(long offset, int length) throws IOException {
+    filler.fill(offset, length);
     BlockVerifier verifier = blocks;
     if (verifier != null) {
       verifier.verify(offset, length);

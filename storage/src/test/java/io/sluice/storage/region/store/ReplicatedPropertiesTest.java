@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.Route;
+import io.sluice.common.sync.Source;
 import io.sluice.storage.point.PropertyLayer;
 import io.sluice.storage.point.PropertyUpdate;
 import io.sluice.storage.point.SeriesKey;
@@ -107,5 +108,49 @@ class ReplicatedPropertiesTest extends StoreFixture {
     long predicted = SchemaGrowth.of(store.image(), LOAD).heapBytes();
     apply(LOAD);
     assertThat(predicted).isEqualTo(store.image().schemaHeapBytes()).isGreaterThan(2_000);
+  }
+
+  @Test
+  void restoredPropertiesReplaceNothingAndStayTheirSenders() throws Exception {
+    apply(LogEntry.LoadProperties.restored(SOURCE, List.of(tagged("s1", Map.of("unit", "bar")))));
+    apply(
+        new LogEntry.AlterSeries(
+            new SeriesKey(DEVICE, "s1"), new PropertyChange.AddTags(Map.of("owner", "new"))));
+
+    apply(
+        LogEntry.LoadProperties.restored(
+            Source.LOAD, List.of(tagged("s1", Map.of("owner", "old", "hall", "2")))));
+    assertThat(tags("s1")).isEqualTo(Map.of("unit", "bar", "owner", "new", "hall", "2"));
+    assertThat(store.image().receivedProperties().positions()).isEmpty();
+
+    apply(
+        new LogEntry.LoadProperties(
+            SOURCE,
+            PropertyPosition.NONE,
+            new PropertyPosition(1, 2, 3, 4),
+            List.of(tagged("s1", Map.of("unit", "psi")))));
+    apply(LogEntry.LoadProperties.restored(SOURCE, List.of(tagged("s1", Map.of("unit", "bar")))));
+    assertThat(tags("s1")).containsEntry("unit", "psi");
+  }
+
+  @Test
+  void aRestoreCreatesSeriesWithoutPropertiesAndCountsThem() throws Exception {
+    var bare = new PropertyUpdate(series(DEVICE, "s1", TSDataType.INT64), List.of());
+    LogEntry entry = LogEntry.LoadProperties.restored(Source.LOAD, List.of(bare));
+    assertThat(SchemaGrowth.of(store.image(), entry).series()).isEqualTo(1);
+
+    apply(entry);
+
+    assertThat(tags("s1")).isEmpty();
+  }
+
+  private static PropertyUpdate tagged(String name, Map<String, String> tags) {
+    return new PropertyUpdate(
+        series(DEVICE, name, TSDataType.INT64),
+        List.of(new PropertyLayer(Route.HERE, SeriesProperties.NONE.with(tags, Map.of()))));
+  }
+
+  private Map<String, String> tags(String name) {
+    return store.image().series(new SeriesKey(DEVICE, name)).orElseThrow().properties().tags();
   }
 }

@@ -1,5 +1,6 @@
 package io.sluice.datanode.pipe.fetch;
 
+import io.sluice.common.feature.Feature;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
@@ -262,8 +263,10 @@ final class FetchedPoints {
       try (TsFilePart part = new TsFilePart(region, path, facts, schema, true, Runnable::run)) {
         AppliedPosition current = region.ask(new SyncStateRequest(source)).applied();
         long epoch = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
+        long pipe = regions.features().supports(Feature.RESTORED_SERIES) ? AppliedPosition.COPY : 1;
         AppliedPosition next =
-            new AppliedPosition(1, epoch, current == null ? 1 : current.index() + 1, comparedIndex);
+            new AppliedPosition(
+                pipe, epoch, current == null ? 1 : current.index() + 1, comparedIndex);
         LoadOutcome outcome = part.load(source, Route.HERE, current, next).join();
         if (outcome instanceof LoadOutcome.Mismatch) {
           return false;

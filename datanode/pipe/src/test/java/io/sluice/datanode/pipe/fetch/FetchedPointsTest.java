@@ -4,10 +4,22 @@ import static io.sluice.storage.region.Writes.row;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.common.path.PathPattern;
+import io.sluice.common.sync.PropertyPosition;
+import io.sluice.common.sync.Route;
+import io.sluice.common.sync.Source;
 import io.sluice.common.sync.StoredSeries;
 import io.sluice.datanode.loopback.InProcessCluster;
 import io.sluice.datanode.pipe.PipeNode;
+import io.sluice.datanode.request.SeriesRequest;
+import io.sluice.datanode.routing.ClusterRegions;
+import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.storage.point.PointBatch;
+import io.sluice.storage.point.PropertyLayer;
+import io.sluice.storage.point.PropertyUpdate;
+import io.sluice.storage.point.SeriesInfo;
+import io.sluice.storage.point.SeriesProperties;
+import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.tsfile.write.SealOptions;
 import io.sluice.storage.tsfile.write.SealedFileWriter;
 import io.sluice.storage.tsfile.write.TsFileSealer;
@@ -94,6 +106,34 @@ class FetchedPointsTest {
 
       assertThatThrownBy(points::flush).hasMessageContaining("the value 21.5 at time 3");
       assertThat(node.points()).isEqualTo(Map.of(DEVICE + ".s 1", "7", DEVICE + ".s 2", "-1"));
+    }
+  }
+
+  @Test
+  void theTagsThatTheSenderHasGivenToASeriesStay() throws Exception {
+    try (InProcessCluster<PipeNode> cluster =
+        InProcessCluster.start(folder.resolve("box"), 1, PipeNode.factory(1))) {
+      ClusterRegions regions = cluster.node(1).clusterRegions;
+      var sender = new Source(UUID.randomUUID(), UUID.randomUUID());
+      SeriesProperties tags = SeriesProperties.NONE.with(Map.of("unit", "bar"), Map.of());
+      var update =
+          new PropertyUpdate(SeriesInfo.of(SERIES), List.of(new PropertyLayer(Route.HERE, tags)));
+      RegionAccess region = regions.regionForWriting(DEVICE);
+      region
+          .propose(
+              new LogEntry.LoadProperties(
+                  sender, PropertyPosition.NONE, new PropertyPosition(1, 1, 1, 1), List.of(update)))
+          .join();
+      var points =
+          new FetchedPoints(
+              regions, new TsFileSealer(SealOptions.DEFAULT), folder, sender.clusterId());
+
+      points.add(SERIES, sevens());
+      points.flush();
+
+      assertThat(region.ask(new SeriesRequest(List.of(PathPattern.parse(SERIES.path())))))
+          .extracting(SeriesInfo::properties)
+          .containsExactly(tags);
     }
   }
 

@@ -211,7 +211,8 @@ public final class LogSalvage {
     return end;
   }
 
-  private static void flush(RegionStore store) throws IOException {
+  /** Makes all closed ranges durable. */
+  static void flush(RegionStore store) throws IOException {
     boolean flushed = store.flushNext();
     while (flushed) {
       flushed = store.flushNext();

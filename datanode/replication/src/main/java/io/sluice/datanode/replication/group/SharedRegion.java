@@ -9,6 +9,7 @@ import io.sluice.storage.region.image.RegionImage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.UUID;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
 
@@ -46,17 +47,20 @@ record SharedRegion(RegionReplica replica, SharedLogWriter writer) {
       return;
     }
     ByteBuffer batch = entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer();
-    List<EntryApplier.Logged> own =
-        EntryBatch.decode(batch).stream()
-            .filter(item -> item.region().equals(replica.id()))
-            .filter(
-                item ->
-                    item.kind() == EntryBatch.Kind.ENTRY || item.kind() == EntryBatch.Kind.LEAVE)
-            .map(item -> EntryApplier.Logged.of(item, null))
-            .toList();
+    List<EntryApplier.Logged> own = entriesIn(batch, replica.id());
     if (!own.isEmpty()) {
       apply(TermIndex.valueOf(entry), own);
       replica.flushNow();
     }
+  }
+
+  /** Returns what a batch has for one region to apply. */
+  static List<EntryApplier.Logged> entriesIn(ByteBuffer batch, UUID region) throws IOException {
+    return EntryBatch.decode(batch).stream()
+        .filter(item -> item.region().equals(region))
+        .filter(
+            item -> item.kind() == EntryBatch.Kind.ENTRY || item.kind() == EntryBatch.Kind.LEAVE)
+        .map(item -> EntryApplier.Logged.of(item, null))
+        .toList();
   }
 }

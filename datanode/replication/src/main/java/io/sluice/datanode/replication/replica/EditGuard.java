@@ -32,9 +32,9 @@ import java.util.stream.Collectors;
 
 /**
  * Keeps points that were compared with a region from replacing a change that was made since. This
- * concerns FETCH PIPE (ADR 54) and repeated changesets (ADR 74). It also keeps a value that does
- * not fit from entering a series just before its type changes (ADR 85). The leader holds back other
- * entries during the check. Thread-safe.
+ * concerns FETCH PIPE (ADR 54), RESTORE (ADR 114) and repeated changesets (ADR 74). It also keeps a
+ * value that does not fit from entering a series just before its type changes (ADR 85). The leader
+ * holds back other entries during the check. Thread-safe.
  */
 final class EditGuard {
   private static final TsFileCutter INDEXES = new ChunkCutter(SealOptions.DEFAULT);
@@ -55,9 +55,13 @@ final class EditGuard {
     this.waitMs = waitMs;
   }
 
-  /** Returns the index as of which a fetched file was compared. Its position carries that index. */
+  /**
+   * Returns the index as of which a fetched or restored file was compared. Its position carries
+   * that index.
+   */
   static OptionalLong readIndexOf(LogEntry entry) {
-    return entry instanceof LogEntry.LoadFile load && load.source().isFetch()
+    return entry instanceof LogEntry.LoadFile load
+            && (load.source().isFetch() || (load.route().isHere() && load.set().cutBy() > 0))
         ? OptionalLong.of(load.set().cutBy())
         : OptionalLong.empty();
   }

@@ -80,6 +80,10 @@ public final class EntryFeatures {
     if (entry instanceof LogEntry.LoadFile load && load.route().isHere()) {
       return Optional.of(Feature.ATTACHED_FILES);
     }
+    if ((entry instanceof LogEntry.LoadProperties load && load.isRestored())
+        || (entry instanceof LogEntry.LoadFile file && file.isCopy())) {
+      return Optional.of(Feature.RESTORED_SERIES);
+    }
     if (entry instanceof LogEntry.LoadDeletion load && load.late()) {
       return Optional.of(Feature.DELIVERY_RECORDS);
     }

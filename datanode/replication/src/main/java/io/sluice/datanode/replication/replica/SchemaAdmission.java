@@ -2,6 +2,7 @@ package io.sluice.datanode.replication.replica;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.Source;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.RegionImage;
@@ -95,7 +96,7 @@ public final class SchemaAdmission {
     if (entry instanceof LogEntry.LoadPoints load && !load.route().isHere()) {
       return Optional.of(load.source().clusterId());
     }
-    return entry instanceof LogEntry.LoadProperties load
+    return entry instanceof LogEntry.LoadProperties load && !load.source().equals(Source.LOAD)
         ? Optional.of(load.source().clusterId())
         : Optional.empty();
   }

@@ -57,6 +57,7 @@ public final class Scrubber implements RegionScrub {
   private final Predicate<UUID> unwritten;
   private final CorruptFileRegister corrupt;
   private final FileRepair repair;
+  private final RepairFromBackup fromBackup;
   private final Consumer<Path> doubted;
   private final ScrubCheckpoint place;
   private final Times times;
@@ -65,6 +66,7 @@ public final class Scrubber implements RegionScrub {
   private final AtomicLong bytesRead = new AtomicLong();
   private final AtomicLong filesRepaired = new AtomicLong();
   private volatile ScrubOptions options = ScrubOptions.ONLY_WHEN_ASKED;
+  private volatile BackedUpFiles backups = BackedUpFiles.NONE;
 
   /** Written by the thread that calls {@link #step}; null before the first. */
   private volatile ScrubRound round;
@@ -101,6 +103,7 @@ public final class Scrubber implements RegionScrub {
     this.unwritten = unwritten;
     this.corrupt = corrupt;
     this.repair = repair;
+    this.fromBackup = new RepairFromBackup(doubted, times.clock());
     this.doubted = doubted;
     this.place = place;
     this.times = times;
@@ -131,6 +134,11 @@ public final class Scrubber implements RegionScrub {
 
   public void pace(ScrubOptions fresh) {
     options = fresh;
+  }
+
+  /** Sets the source of the files that no replica can supply. */
+  public void repairFrom(BackedUpFiles source) {
+    backups = source;
   }
 
   /** Since the process started. */
@@ -200,6 +208,7 @@ public final class Scrubber implements RegionScrub {
   // ---------------------------------------------------------------- on demand
 
   private void carryOut(ScrubJobs.Job job) throws IOException {
+    fromBackup.forgetAnswers();
     try {
       for (UUID region : job.regions()) {
         RegionReplica replica = replica(region);
@@ -381,22 +390,27 @@ public final class Scrubber implements RegionScrub {
       throws InterruptedIOException {
     RegionStore store = replica.store();
     FileRepair.Outcome outcome = repair.repair(store, replica.log().others(), file);
-    String what;
-    if (outcome.repaired()) {
-      filesRepaired.incrementAndGet();
-      what = why + "; restored from DataNode " + outcome.whence();
-      LOG.warn(
-          "Region {}: {} is repaired from DataNode {}",
-          replica.id(),
-          file.path(),
-          outcome.whence());
-    } else {
+    String source;
+    try {
+      source =
+          outcome.repaired()
+              ? "DataNode " + outcome.whence()
+              : "backup " + fromBackup.repair(backups, store, file);
+    } catch (IOException e) {
+      if (Thread.currentThread().isInterrupted()) {
+        throw new InterruptedIOException("the node is closing");
+      }
+      String whyNot = outcome.whyNot() + "; " + e.getMessage();
       corrupt.tried(file, times.clock().nowMs(), outcome.nowhereElse());
-      what = why + "; not repaired: " + outcome.whyNot();
-      LOG.error("Region {}: {} is not repaired: {}", replica.id(), file.path(), outcome.whyNot());
+      LOG.error("Region {}: {} is not repaired: {}", replica.id(), file.path(), whyNot);
+      return new ScrubReport.Found(
+          file.path().toString(), file.lengthBytes(), false, why + "; not repaired: " + whyNot);
     }
+    corrupt.gone(file.path());
+    filesRepaired.incrementAndGet();
+    LOG.warn("Region {}: {} is repaired from {}", replica.id(), file.path(), source);
     return new ScrubReport.Found(
-        file.path().toString(), file.lengthBytes(), outcome.repaired(), what);
+        file.path().toString(), file.lengthBytes(), true, why + "; restored from " + source);
   }
 
   /** Reads as fast as it may. */

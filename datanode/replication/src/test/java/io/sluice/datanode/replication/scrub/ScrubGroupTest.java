@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.sluice.common.file.FlippedBit;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.status.StatusException;
+import io.sluice.datanode.replication.RegionHost;
 import io.sluice.datanode.replication.hosts.DirectPeers;
 import io.sluice.datanode.replication.hosts.HostCluster;
 import io.sluice.datanode.replication.hosts.HostNode;
@@ -29,13 +30,16 @@ import io.sluice.storage.tsfile.merge.TsFileMerger;
 import io.sluice.storage.tsfile.read.BlockChecksums;
 import io.sluice.storage.tsfile.write.SealOptions;
 import io.sluice.storage.tsfile.write.TsFileSealer;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -204,6 +208,61 @@ class ScrubGroupTest {
           .hasSize(FILES)
           .doesNotContain("files/" + corrupt.path().getFileName());
     }
+  }
+
+  @Test
+  void aFileThatNoReplicaHasComesFromABackupOnceThatAnswers() throws Exception {
+    write(1);
+    SealedFile corrupt = files(1).get(1);
+    byte[] intact = Files.readAllBytes(corrupt.path());
+    FlippedBit.in(corrupt.path());
+    RegionHost host = cluster.node(1).host;
+
+    host.repairFrom(
+        (region, file, target) -> {
+          throw new IOException("the store is down");
+        });
+    assertThat(scrub(1).corrupt().get(0).what()).contains("not repaired", "the store is down");
+    host.repairFrom(backupWith(new byte[intact.length]));
+    assertThat(scrub(1).corrupt()).noneMatch(ScrubReport.Found::repaired);
+
+    host.repairFrom(backupWith(intact));
+    scrub(1);
+    assertThat(corrupt.path()).doesNotExist();
+    assertThat(host.scrubFigures().corrupt()).isZero();
+    cluster.node(1).stop();
+    cluster.startNode(1);
+    groups.awaitLeader(id);
+    assertHolds(1);
+  }
+
+  private static BackedUpFiles backupWith(byte[] content) {
+    return (region, file, target) -> {
+      Files.write(target, content);
+      return OptionalInt.of(7);
+    };
+  }
+
+  @Test
+  void theBackupsAreSearchedOnceADayForAFileThatTheyLack() throws Exception {
+    write(1);
+    FlippedBit.in(files(1).get(1).path());
+    long[] nowMs = {1_000};
+    var searches = new AtomicInteger();
+    Scrubber scrubber = scrubber(1, folder.resolve("place"), nowMs, new long[1]);
+    scrubber.repairFrom(
+        (region, file, target) -> {
+          searches.incrementAndGet();
+          return OptionalInt.empty();
+        });
+
+    for (int minutes = 0; minutes < 36 * 60; minutes += 10) {
+      nowMs[0] += 600_000;
+      scrubber.step();
+      scrubber.step();
+    }
+
+    assertThat(searches).hasValue(2);
   }
 
   @Test

@@ -1,0 +1,190 @@
+package io.sluice.maintenance.extract;
+
+import io.sluice.common.backup.BackupItem.Kind;
+import io.sluice.common.file.DurableFiles;
+import io.sluice.common.path.PathPattern;
+import io.sluice.common.sync.PathPrefix;
+import io.sluice.common.sync.Route;
+import io.sluice.common.time.TimePrecision;
+import io.sluice.common.time.TimeRange;
+import io.sluice.common.ttl.ExpiryCutoffs;
+import io.sluice.confignode.core.metadata.Database;
+import io.sluice.confignode.core.metadata.DatabasesImage;
+import io.sluice.confignode.core.metadata.Region;
+import io.sluice.maintenance.store.BackupSource;
+import io.sluice.maintenance.store.ClusterState;
+import io.sluice.maintenance.store.DamagedBackupException;
+import io.sluice.maintenance.store.StoredFile;
+import io.sluice.storage.point.SeriesInfo;
+import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.region.entry.LogEntry;
+import io.sluice.storage.region.entry.LogEntryBytes;
+import io.sluice.storage.tsfile.cut.ChunkCutter;
+import io.sluice.storage.tsfile.read.FileKey;
+import io.sluice.storage.tsfile.write.SealOptions;
+import io.sluice.storage.tsfile.write.SealedFileWriter.Facts;
+import io.sluice.storage.tsfile.write.TsFileDialect;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+/** Hands the selected series of a backup to the node, region by region. Used once. */
+public final class SeriesExtraction {
+  private final Request request;
+  private final NodeLink node;
+  private final OpenBackup backup;
+  private final ClusterState cluster;
+  private final NavigableMap<String, StoredFile> files;
+  private final boolean keepsOrigins;
+  private final Set<PathPattern> unmatched;
+  private long seriesCount;
+
+  /**
+   * What a node wants, and how it stores it.
+   *
+   * @param prefix for the paths at the node
+   * @param scratch an empty directory, which the node deletes
+   */
+  public record Request(
+      int backup,
+      List<PathPattern> patterns,
+      TimeRange times,
+      PathPrefix prefix,
+      UUID clusterId,
+      TimePrecision precision,
+      Path scratch) {}
+
+  /** Reads the index and the metadata of the backup. */
+  public SeriesExtraction(BackupSource source, Request request, NodeLink node) throws IOException {
+    this.request = request;
+    this.node = node;
+    backup = new OpenBackup(source, request.backup());
+    cluster = new ClusterState(backup.index(), backup);
+    files = cluster.filesOf(backup.index().nodes().get(0), /* allLogs= */ true);
+    keepsOrigins =
+        request.prefix().isNone() && backup.index().clusterId().equals(request.clusterId());
+    unmatched = new LinkedHashSet<>(request.patterns());
+  }
+
+  public void run() throws IOException {
+    if (cluster.metadata().precision() != request.precision()) {
+      throw new IOException(
+          "The timestamps of the backup are %s, but those of this cluster are %s."
+              .formatted(cluster.metadata().precision().plural(), request.precision().plural()));
+    }
+    node.send(Kind.BACKUP, backup.number(), backup.index().startedAtMs());
+    DatabasesImage databases = cluster.metadata().databases();
+    for (Region log : cluster.logs()) {
+      for (Region region : databases.liveRegions()) {
+        if (region.logId() == log.id() && !region.sharedLog() && mayHaveSeries(region)) {
+          extract(region, log.uuid());
+        }
+      }
+      DurableFiles.deleteTree(request.scratch().resolve("log"));
+    }
+    for (PathPattern pattern : unmatched) {
+      node.send(Kind.NOTE, "No series of backup " + backup.number() + " matches " + pattern + ".");
+    }
+    node.send(Kind.TOTALS, seriesCount, backup.readBytes());
+  }
+
+  private boolean mayHaveSeries(Region region) {
+    List<String> database = PathPattern.split(region.database());
+    return request.patterns().stream().anyMatch(pattern -> pattern.couldMatchBelow(database));
+  }
+
+  private void extract(Region region, UUID log) throws IOException {
+    node.send(Kind.PROGRESS, "region " + region.id() + " of " + region.database());
+    Path directory = request.scratch().resolve("region");
+    try {
+      var stored =
+          new BackedUpRegion(
+              backup, files, region, log, directory, request.scratch().resolve("log"));
+      List<SeriesInfo> series = stored.image().series(request.patterns());
+      if (!series.isEmpty()) {
+        seriesCount += series.size();
+        unmatched.removeIf(pattern -> series.stream().anyMatch(one -> one.matchedBy(pattern)));
+        extract(region, stored, series);
+      }
+    } catch (DamagedBackupException e) {
+      node.send(
+          Kind.DAMAGE, "Region %d of %s: %s".formatted(region.id(), region.database(), e.detail()));
+    } finally {
+      DurableFiles.deleteTree(directory);
+    }
+  }
+
+  private void extract(Region region, BackedUpRegion stored, List<SeriesInfo> series)
+      throws IOException {
+    DatabasesImage databases = cluster.metadata().databases();
+    Database database = databases.databases().get(region.database());
+    node.send(Kind.DATABASE, request.prefix().map(database.name()), database.ttlMs());
+    new SeriesEntries(stored.image(), request.prefix(), keepsOrigins, this::send).addAll(series);
+
+    var cutoffs = new ExpiryCutoffs(databases.ttlOf(database), backup.index().startedAtMs());
+    var points =
+        new SelectedPoints(
+            stored.image(),
+            series,
+            device ->
+                request
+                    .times()
+                    .intersect(
+                        new TimeRange(
+                            cutoffs.firstShownTime(device, request.precision()), Long.MAX_VALUE)));
+    List<SealedFile> wanted = points.files();
+    for (int i = 0; i < wanted.size(); i++) {
+      SealedFile file = wanted.get(i);
+      node.send(
+          Kind.PROGRESS,
+          "region %d of %s, file %d of %d"
+              .formatted(region.id(), region.database(), i + 1, wanted.size()));
+      try {
+        extract(stored, points, file);
+      } catch (DamagedBackupException e) {
+        node.send(
+            Kind.DAMAGE,
+            "Points of %s %s: %s"
+                .formatted(
+                    region.database(),
+                    request.precision().describe(file.times().intersect(request.times())),
+                    e.detail()));
+      }
+    }
+  }
+
+  private void send(LogEntry entry) {
+    node.send(Kind.SERIES, Base64.getUrlEncoder().encodeToString(LogEntryBytes.encode(entry)));
+  }
+
+  private void extract(BackedUpRegion stored, SelectedPoints points, SealedFile file)
+      throws IOException {
+    Path target = request.scratch().resolve(UUID.randomUUID() + ".tsfile");
+    Optional<Facts> copy =
+        stored.consume(
+            file,
+            source ->
+                new ChunkCutter(SealOptions.DEFAULT)
+                    .copy(
+                        source,
+                        target,
+                        TsFileDialect.COMPACT,
+                        device ->
+                            Optional.of(device)
+                                .filter(points::hasDevice)
+                                .map(request.prefix()::map),
+                        Long.MIN_VALUE,
+                        key -> points.omitted(file, key)));
+    if (copy.isPresent()) {
+      Route route =
+          keepsOrigins && !file.route().equals(SealedFile.UNKNOWN) ? file.route() : Route.HERE;
+      node.handOver(new FileKey(target, copy.get().lengthBytes(), copy.get().crc32c()), route);
+    }
+  }
+}
