@@ -27,6 +27,8 @@ public record BackupItem(Kind kind, List<String> fields) {
     FILE,
     /** Text for the operator about the work in progress. */
     PROGRESS,
+    /** The UUID and the database of a region in which clients have edited the points of a pipe. */
+    EDITS,
     /** Text for the operator about the result. */
     NOTE,
     /** Text that names points which could not be read. */

@@ -172,9 +172,16 @@ public final class Settings {
 
   /** The value as written. */
   public String text(Parameter<?> parameter) {
-    return rehearsal && parameter.equals(Parameters.SYNC_CLOSED)
-        ? "true"
-        : texts.getOrDefault(parameter, parameter.defaultText());
+    if (rehearsal && parameter.equals(Parameters.SYNC_CLOSED)) {
+      return "true";
+    }
+    // The original has the same IDs, so its ConfigNode would accept this copy.
+    if (rehearsal
+        && (parameter.equals(Parameters.CN_TARGETS) || parameter.equals(Parameters.DN_TARGETS))) {
+      return new HostPort(get(Parameters.CN_INTERNAL_ADDRESS), get(Parameters.CN_INTERNAL_PORT))
+          .toString();
+    }
+    return texts.getOrDefault(parameter, parameter.defaultText());
   }
 
   /** Returns whether the node had the mark of a {@link Rehearsal} at its start. */

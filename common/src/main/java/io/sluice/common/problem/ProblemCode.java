@@ -226,7 +226,7 @@ public enum ProblemCode {
       Severity.CRITICAL,
       InCause.NONE,
       0,
-      "SHOW PIPE ... QUARANTINE at the sender lists the times, and REPAIR REGIONS those of corrupt files. Fetch what the other end still stores, and take the rest from a backup. If space was short, add disk space or bandwidth, or change sync_backlog_policy."),
+      "SHOW PIPE ... QUARANTINE at the sender lists the times, and REPAIR REGIONS those of corrupt files. Fetch what the other end still stores, and RESTORE the rest from a backup. If space was short, add disk space or bandwidth, or change sync_backlog_policy."),
   TTL_REVERTED(
       Origin.NODE,
       Severity.CRITICAL,

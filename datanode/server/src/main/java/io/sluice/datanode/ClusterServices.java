@@ -38,6 +38,10 @@ final class ClusterServices {
       throws IOException, StatusException, InterruptedException {
     Lane background = resources.addLane("catalog");
     var seen = new SeenConfigNodes(node.settings.folder(Parameters.DN_SYSTEM_DIR));
+    if (node.settings.isRehearsal()) {
+      // The original may since have taken back the ports of an earlier start.
+      seen.forget();
+    }
     configNode =
         resources.add(
             new LeaderConfigNode(

@@ -315,7 +315,6 @@ public final class DataNode implements AutoCloseable {
         .watch(
             node.settings.folders(Parameters.DN_DATA_DIR),
             totalBytes -> regions.disk.shortBelow((long) (freeMin * totalBytes)));
-    host.repairFrom(new ScheduledBackupFiles(NodeConfiguration.of(node.reconfiguration)));
     regions.files.reportDamageTo(host::suspect);
     host.scrub(NodeOptions.scrub(node.settings));
     node.reconfiguration.onReload(

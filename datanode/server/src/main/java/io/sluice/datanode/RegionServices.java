@@ -2,6 +2,7 @@ package io.sluice.datanode;
 
 import io.micrometer.core.instrument.Gauge;
 import io.sluice.common.config.Parameters;
+import io.sluice.common.node.NodeConfiguration;
 import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.thread.RateLimiter;
 import io.sluice.common.time.NanoClock;
@@ -68,7 +69,8 @@ final class RegionServices {
         new FileTools(
             new TsFileSealer(SealOptions.DEFAULT, dialect),
             new TsFileMerger(SealOptions.DEFAULT, dialect),
-            files::forget);
+            files::forget,
+            new ScheduledBackupFiles(NodeConfiguration.of(node.reconfiguration)));
     host =
         resources.add(
             RegionHost.open(

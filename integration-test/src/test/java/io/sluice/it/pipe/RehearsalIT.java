@@ -28,6 +28,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class RehearsalIT {
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 
+  private static final List<String> SEEDS =
+      List.of("cn_target_config_node_list", "dn_target_config_node_list");
   private static final int SILENCE_MS = 10_000;
 
   @Test
@@ -74,6 +76,10 @@ class RehearsalIT {
                   "restore", "--from", target.toString(), "--key-file", key, "--rehearsal"))
           .contains("rehearsal")
           .doesNotContain("--take-over");
+      // After a change of the copy's ports, these name the original.
+      for (String seeds : SEEDS) {
+        cloud.set(seeds, "127.0.0.1:" + outside);
+      }
       try (var listener = new ServerSocket(outside, 50, InetAddress.getLoopbackAddress())) {
         cloud.start();
         assertRefusesToAct(cloud);
@@ -84,6 +90,9 @@ class RehearsalIT {
 
       cloud.kill9();
       Files.delete(cloud.home().resolve("data/confignode/system/rehearsal"));
+      for (String seeds : SEEDS) {
+        cloud.set(seeds, "127.0.0.1:" + cloud.port("cn_internal_port"));
+      }
       cloud.start();
       assertPingsOnlyAfterTakeOver(cloud);
     }

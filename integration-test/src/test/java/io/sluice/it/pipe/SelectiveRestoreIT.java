@@ -116,6 +116,24 @@ class SelectiveRestoreIT {
 
   @Test
   @Order(4)
+  void theGapsOfAHeldValueComeWithIt() throws Exception {
+    run(
+        cloud,
+        "INSERT INTO root.held.plc.pump(time, amps, amps@quality, volts) VALUES (1, 5, 192, 230)",
+        "INSERT INTO root.held.plc(time, @online) VALUES (2, false)");
+    String later = backUp();
+
+    run(cloud, "RESTORE root.held.plc.pump.amps FROM BACKUP " + later + " INTO root.gaps");
+
+    assertThat(column(cloud, "SHOW TIMESERIES root.gaps.**", "Timeseries"))
+        .containsExactlyInAnyOrder(
+            "root.gaps.held.plc.@online",
+            "root.gaps.held.plc.pump.amps",
+            "root.gaps.held.plc.pump.amps@quality");
+  }
+
+  @Test
+  @Order(5)
   void onlyThePiecesWithTheSelectedSeriesAreRead() throws Exception {
     var random = new Random(1);
     byte[] noise = new byte[MEGABYTE];
@@ -138,7 +156,7 @@ class SelectiveRestoreIT {
   }
 
   @Test
-  @Order(5)
+  @Order(6)
   void theScrubberTakesACorruptFileFromTheBackup() throws Exception {
     run(cloud, "INSERT INTO root.small.d(time, v) VALUES (1, 1)", "FLUSH");
     List<Path> before = cloud.tsFiles();
@@ -155,7 +173,7 @@ class SelectiveRestoreIT {
   }
 
   @Test
-  @Order(6)
+  @Order(7)
   void theBackupOfAnEdgeGoesBelowItsPrefix() throws Exception {
     String directory = CLUSTERS.folder().resolve("of-edge").toString();
     run(edge, "STOP PIPE p", "INSERT INTO root.plant.d(time, v) VALUES (9, 9)");

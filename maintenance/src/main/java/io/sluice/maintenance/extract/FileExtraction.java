@@ -2,6 +2,7 @@ package io.sluice.maintenance.extract;
 
 import io.sluice.common.backup.BackupItem;
 import io.sluice.maintenance.store.BackupSource;
+import io.sluice.maintenance.store.DamagedBackupException;
 import io.sluice.storage.tsfile.read.FileKey;
 import java.io.IOException;
 import java.util.Collections;
@@ -17,7 +18,12 @@ public record FileExtraction(UUID region, long end, FileKey target) {
         new OpenBackup(source, Collections.max(source.numbers()))
             .find(region, end, target.lengthBytes(), target.crc32c());
     if (copy.isPresent()) {
-      copy.get().extractTo(target.path());
+      try {
+        copy.get().extractTo(target.path());
+      } catch (DamagedBackupException e) {
+        node.send(BackupItem.Kind.DAMAGE, e.detail());
+        return;
+      }
       OpenBackup backup = copy.get().backup();
       node.send(BackupItem.Kind.BACKUP, backup.number(), backup.index().startedAtMs());
     }

@@ -8,26 +8,36 @@ import io.sluice.maintenance.store.RedundantChunks;
 import io.sluice.maintenance.store.StoredFile;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The files of one backup. It rebuilds damaged objects, and counts the bytes that it reads. */
 final class OpenBackup implements ChunkSource {
   private static final Logger LOG = LoggerFactory.getLogger(OpenBackup.class);
-  private static final Pattern SEALED_NAME = Pattern.compile("/files/(\\d{20})\\.[^/]*tsfile$");
+  private static final Pattern TSFILE =
+      Pattern.compile("/regions/([-0-9a-f]{36})/(?:files/(\\d{20})\\.|staging/)[^/]*$");
 
   private final BackupSource source;
   private final int number;
   private final BackupIndex index;
   private final ChunkSource chunks;
   private final AtomicLong readBytes;
+
+  /** The TsFiles of all replicas. */
+  private final Map<Content, Copy> copies = new HashMap<>();
+
+  /** The highest log index at which a file of each region ends. */
+  private final Map<UUID, Long> lastEnds = new HashMap<>();
+
+  private record Content(UUID region, long lengthBytes, int crc32c) {}
 
   /** A file with its name in the backup. */
   record Copy(OpenBackup backup, String name, StoredFile content) {
@@ -53,6 +63,18 @@ final class OpenBackup implements ChunkSource {
             },
             source.stripesOf(number, index),
             damage -> LOG.warn("{} It was rebuilt from redundant data.", damage.detail()));
+    index.nodes().forEach(node -> node.files().forEach(this::add));
+  }
+
+  private void add(String name, StoredFile file) {
+    Matcher parts = TSFILE.matcher(name);
+    if (parts.find()) {
+      UUID region = UUID.fromString(parts.group(1));
+      copies.put(
+          new Content(region, file.lengthBytes(), file.crc32c()), new Copy(this, name, file));
+      lastEnds.merge(
+          region, parts.group(2) == null ? 0 : Long.parseLong(parts.group(2)), Math::max);
+    }
   }
 
   int number() {
@@ -83,14 +105,6 @@ final class OpenBackup implements ChunkSource {
     }
   }
 
-  /** Returns the files of all replicas of a region, by their names. */
-  private Stream<Map.Entry<String, StoredFile>> filesOf(UUID region) {
-    String directory = "/" + region + "/";
-    return index.nodes().stream()
-        .flatMap(node -> node.files().entrySet().stream())
-        .filter(file -> file.getKey().contains(directory));
-  }
-
   /**
    * Finds a TsFile of a region by its content, in this backup or else in an earlier one. A file
    * that was corrupt when it was copied has another checksum.
@@ -98,35 +112,23 @@ final class OpenBackup implements ChunkSource {
    * @param end the last log index of its range
    */
   Optional<Copy> find(UUID region, long end, long lengthBytes, int crc32c) throws IOException {
-    Optional<Copy> copy = findHere(region, lengthBytes, crc32c);
+    var content = new Content(region, lengthBytes, crc32c);
     List<Integer> numbers = source.numbers();
     OpenBackup backup = this;
     for (int i = numbers.indexOf(number) - 1;
-        i >= 0 && copy.isEmpty() && backup.reaches(region, end);
+        i >= 0 && backup.hasOnlyOtherFiles(content, end);
         i--) {
       try {
         backup = new OpenBackup(source, numbers.get(i), readBytes);
-        copy = backup.findHere(region, lengthBytes, crc32c);
       } catch (DamagedBackupException e) {
         LOG.warn("Backup {} is skipped: {}", numbers.get(i), e.detail());
       }
     }
-    return copy;
+    return Optional.ofNullable(backup.copies.get(content));
   }
 
-  private Optional<Copy> findHere(UUID region, long lengthBytes, int crc32c) {
-    return filesOf(region)
-        .filter(
-            file ->
-                file.getValue().crc32c() == crc32c && file.getValue().lengthBytes() == lengthBytes)
-        .map(file -> new Copy(this, file.getKey(), file.getValue()))
-        .findFirst();
-  }
-
-  /** If a backup ends before a file, the earlier ones do too. */
-  private boolean reaches(UUID region, long end) {
-    return filesOf(region)
-        .map(file -> SEALED_NAME.matcher(file.getKey()))
-        .anyMatch(name -> name.find() && Long.parseLong(name.group(1)) >= end);
+  /** Returns false also if this backup ends before the file, because the earlier ones do too. */
+  private boolean hasOnlyOtherFiles(Content content, long end) {
+    return !copies.containsKey(content) && lastEnds.getOrDefault(content.region(), -1L) >= end;
   }
 }

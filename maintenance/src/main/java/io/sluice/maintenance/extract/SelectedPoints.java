@@ -72,6 +72,15 @@ final class SelectedPoints {
             : origins.stream().anyMatch(route::broughtBy));
   }
 
+  /** Returns whether a client may have corrected or deleted points that a pipe has brought. */
+  boolean hasEdits() {
+    return origins.stream().anyMatch(origin -> !origin.equals(DeviceSchema.HERE))
+        && (origins.contains(DeviceSchema.HERE)
+            || series.stream()
+                .flatMap(key -> view.hidden(key).stream())
+                .anyMatch(deletion -> deletion.route().isHere()));
+  }
+
   boolean hasDevice(String device) {
     return timesByDevice.containsKey(device);
   }

@@ -8,6 +8,7 @@ import io.sluice.common.sync.Route;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.ttl.ExpiryCutoffs;
+import io.sluice.common.value.Quality;
 import io.sluice.confignode.core.metadata.Database;
 import io.sluice.confignode.core.metadata.DatabasesImage;
 import io.sluice.confignode.core.metadata.Region;
@@ -16,9 +17,11 @@ import io.sluice.maintenance.store.ClusterState;
 import io.sluice.maintenance.store.DamagedBackupException;
 import io.sluice.maintenance.store.StoredFile;
 import io.sluice.storage.point.SeriesInfo;
+import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.entry.LogEntryBytes;
+import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.tsfile.cut.ChunkCutter;
 import io.sluice.storage.tsfile.read.FileKey;
 import io.sluice.storage.tsfile.write.SealOptions;
@@ -29,10 +32,15 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Hands the selected series of a backup to the node, region by region. Used once. */
 public final class SeriesExtraction {
@@ -43,6 +51,10 @@ public final class SeriesExtraction {
   private final NavigableMap<String, StoredFile> files;
   private final boolean keepsOrigins;
   private final Set<PathPattern> unmatched;
+
+  /** The series above the selected ones that say when their values were unknown. */
+  private final List<PathPattern> gapPatterns;
+
   private long seriesCount;
 
   /**
@@ -70,6 +82,14 @@ public final class SeriesExtraction {
     keepsOrigins =
         request.prefix().isNone() && backup.index().clusterId().equals(request.clusterId());
     unmatched = new LinkedHashSet<>(request.patterns());
+    gapPatterns =
+        request.patterns().stream().flatMap(SeriesExtraction::gapPatternsAbove).distinct().toList();
+  }
+
+  private static Stream<PathPattern> gapPatternsAbove(PathPattern pattern) {
+    return IntStream.range(2, pattern.nodes().size())
+        .mapToObj(size -> PathPattern.of(pattern.nodes().subList(0, size)))
+        .flatMap(level -> Stream.of(level.child(Quality.ONLINE), level.child(Quality.SEQUENCE)));
   }
 
   public void run() throws IOException {
@@ -96,7 +116,8 @@ public final class SeriesExtraction {
 
   private boolean mayHaveSeries(Region region) {
     List<String> database = PathPattern.split(region.database());
-    return request.patterns().stream().anyMatch(pattern -> pattern.couldMatchBelow(database));
+    return Stream.concat(request.patterns().stream(), gapPatterns.stream())
+        .anyMatch(pattern -> pattern.couldMatchBelow(database));
   }
 
   private void extract(Region region, UUID log) throws IOException {
@@ -107,10 +128,11 @@ public final class SeriesExtraction {
           new BackedUpRegion(
               backup, files, region, log, directory, request.scratch().resolve("log"));
       List<SeriesInfo> series = stored.image().series(request.patterns());
-      if (!series.isEmpty()) {
-        seriesCount += series.size();
-        unmatched.removeIf(pattern -> series.stream().anyMatch(one -> one.matchedBy(pattern)));
-        extract(region, stored, series);
+      seriesCount += series.size();
+      unmatched.removeIf(pattern -> series.stream().anyMatch(one -> one.matchedBy(pattern)));
+      List<SeriesInfo> all = withGapSeries(stored.image(), series);
+      if (!all.isEmpty()) {
+        extract(region, stored, all);
       }
     } catch (DamagedBackupException e) {
       node.send(
@@ -118,6 +140,24 @@ public final class SeriesExtraction {
     } finally {
       DurableFiles.deleteTree(directory);
     }
+  }
+
+  /** Without these series, HOLD would continue the restored values through their gaps. */
+  private List<SeriesInfo> withGapSeries(RegionImage image, List<SeriesInfo> selected) {
+    Stream<SeriesInfo> qualities =
+        selected.stream()
+            .flatMap(
+                one ->
+                    image
+                        .series(
+                            new SeriesKey(
+                                one.device(), Quality.measurementOf(one.spec().measurement())))
+                        .stream());
+    Map<SeriesKey, SeriesInfo> all = new TreeMap<>();
+    Stream.of(selected.stream(), qualities, image.series(gapPatterns).stream())
+        .flatMap(Function.identity())
+        .forEach(one -> all.put(one.key(), one));
+    return List.copyOf(all.values());
   }
 
   private void extract(Region region, BackedUpRegion stored, List<SeriesInfo> series)
@@ -138,6 +178,9 @@ public final class SeriesExtraction {
                     .intersect(
                         new TimeRange(
                             cutoffs.firstShownTime(device, request.precision()), Long.MAX_VALUE)));
+    if (keepsOrigins && points.hasEdits()) {
+      node.send(Kind.EDITS, region.uuid(), region.database());
+    }
     List<SealedFile> wanted = points.files();
     for (int i = 0; i < wanted.size(); i++) {
       SealedFile file = wanted.get(i);

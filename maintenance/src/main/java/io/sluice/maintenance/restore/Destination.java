@@ -91,6 +91,14 @@ final class Destination {
     }
   }
 
+  /** Returns whether a file would go among the jars of another node on this machine. */
+  boolean isSharedJar(String name, Path home) {
+    Path jars = directory(Parameters.DN_FUNCTION_DIR);
+    return name.startsWith(Parameters.DN_FUNCTION_DIR.key() + "/")
+        && !jars.startsWith(home)
+        && Files.exists(jars);
+  }
+
   boolean isData(String name) {
     return dataRoots.contains(name.split("/", 2)[0]);
   }

@@ -206,6 +206,9 @@ public final class Restore {
     Map<String, StoredFile> configuration = new TreeMap<>(data);
     configuration.keySet().removeIf(destination::isData);
     data.keySet().removeAll(configuration.keySet());
+    if (request.rehearsal()) {
+      configuration.keySet().removeIf(name -> destination.isSharedJar(name, request.home()));
+    }
     PrivateFiles.createDirectories(request.home());
     var previous = new PreviousDirectories(request.home(), request.previous());
     var lists = new SenderLists(request);

@@ -90,7 +90,7 @@ public final class CorruptFileReplacement {
       if (!draft.shortfall.times().empty()) {
         if (!force) {
           return Repaired.not(
-              "not repaired, because nothing replaces %s. Its other %,d points are readable. Restore the file from a backup, or accept the loss with REPAIR REGIONS FORCE at its cluster. The file is %s"
+              "not repaired, because nothing replaces %s. Its other %,d points are readable. If SCRUB REGIONS finds it in no backup, accept the loss with REPAIR REGIONS FORCE at its cluster, and then RESTORE these times. The file is %s"
                   .formatted(draft.shortfall.describe(precision), draft.readable, corrupt.path()));
         }
         recordLoss(region, corrupt, draft.shortfall.times());

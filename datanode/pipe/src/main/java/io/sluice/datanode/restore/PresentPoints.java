@@ -42,6 +42,19 @@ final class PresentPoints {
 
   /** Compares series of one device, and returns false if the result is too large. */
   boolean compare(List<Pair> series, TimeRange times) throws StatusException {
+    try {
+      return compareInGroups(series, times);
+    } catch (StatusException e) {
+      throw new StatusException(
+          e.code(),
+          "Cannot read the present points: "
+              + e.getMessage()
+              + ". If SCRUB REGIONS cannot repair a file, run REPAIR REGIONS FORCE first.",
+          e);
+    }
+  }
+
+  private boolean compareInGroups(List<Pair> series, TimeRange times) throws StatusException {
     for (int from = 0; from < series.size(); from += PROBED_SERIES_MAX) {
       List<Pair> some = series.subList(from, Math.min(series.size(), from + PROBED_SERIES_MAX));
       if (hasAny(some, times)) {

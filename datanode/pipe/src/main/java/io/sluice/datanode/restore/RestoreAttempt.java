@@ -83,7 +83,7 @@ final class RestoreAttempt {
   }
 
   /** Returns a mismatch also if the times are too many for one comparison. */
-  ApplyResult run(String stagedName) throws IOException, StatusException {
+  ApplyResult run() throws IOException, StatusException {
     ApplyResult flushed = region.flush().join();
     if (!(flushed instanceof ApplyResult.Applied compared)) {
       return flushed;
@@ -106,8 +106,8 @@ final class RestoreAttempt {
       missing = facts.get().times();
       proposed = facts.get().points();
       return differing.isEmpty()
-          ? propose(part, facts.get(), stagedName, compared.index())
-          : propose(converted, convert(part, facts.get(), converted), stagedName, compared.index());
+          ? propose(part, facts.get(), compared.index())
+          : propose(converted, convert(part, facts.get(), converted), compared.index());
     } finally {
       Files.deleteIfExists(part);
       Files.deleteIfExists(converted);
@@ -172,13 +172,14 @@ final class RestoreAttempt {
   }
 
   /** The epoch is random, because a region takes a known position for a repeated entry. */
-  private ApplyResult propose(Path file, Facts facts, String stagedName, long comparedIndex)
+  private ApplyResult propose(Path file, Facts facts, long comparedIndex)
       throws IOException, StatusException {
     Route route = share.file().route();
     Source source =
         route.isHere()
             ? Source.LOAD
             : Source.ofFetch(route.clusters().get(route.clusters().size() - 1));
+    String stagedName = "restore-" + file.getFileName();
     region.stage(file, stagedName);
     var entry =
         new LogEntry.LoadFile(

@@ -47,9 +47,6 @@ final class RestoredPoints implements AutoCloseable {
   private final SealedFileReader files = new SealedFileReader(CACHES);
   private final RegionReader reader = new MergingRegionReader(files, ReadOptions.DEFAULT);
 
-  /** A rejected file stays staged, so the next attempt replaces it. */
-  private String stagedName = freshName();
-
   private long stored;
   private long present;
   private long expired;
@@ -103,11 +100,9 @@ final class RestoredPoints implements AutoCloseable {
     while (true) {
       progress.run();
       var attempt = new RestoreAttempt(regions, reader, share, times);
-      ApplyResult result = attempt.run(stagedName);
+      ApplyResult result = attempt.run();
       TimeRange missing = attempt.missing();
       if (!(result instanceof ApplyResult.AppliedPositionMismatch)) {
-        // Even an entry with an unknown outcome may need its file.
-        stagedName = freshName();
         if (!isPassing(result) || retries.expired()) {
           RestoredSeries.requireApplied(result);
           stored += attempt.proposed();
@@ -134,10 +129,6 @@ final class RestoredPoints implements AutoCloseable {
     return result instanceof ApplyResult.Unavailable unavailable
         && unavailable.code() != StatusCode.READ_ONLY
         && unavailable.code() != StatusCode.SERIES_LIMIT;
-  }
-
-  private static String freshName() {
-    return "restore-" + UUID.randomUUID() + ".tsfile";
   }
 
   @Override

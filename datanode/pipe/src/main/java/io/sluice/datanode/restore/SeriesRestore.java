@@ -121,6 +121,7 @@ public final class SeriesRestore implements AutoCloseable {
           points.add(
               new FileKey(Path.of(item.text(0)), item.number(1), (int) item.number(2)),
               new Route(item.fields().stream().skip(3).map(UUID::fromString).toList()));
+      case EDITS -> noteEdits(item.text(0), item.text(1));
       case PROGRESS -> activity = item.text(0);
       case NOTE -> notes.add(item.text(0));
       case DAMAGE -> damage.add(item.text(0));
@@ -138,6 +139,15 @@ public final class SeriesRestore implements AutoCloseable {
       notes.add(
           "The database had a TTL in the backup. To set it again, run SET TTL TO %s %d."
               .formatted(name, ttlMs));
+    }
+  }
+
+  private void noteEdits(String region, String name) {
+    if (regions.catalog().getRegions().stream().noneMatch(one -> one.getUuid().equals(region))) {
+      notes.add(
+          "The edges send "
+              + name
+              + " again because it was deleted, which undoes the corrections and deletions that were made here. See \"Corrections at the cloud\" in docs/operate/selective-restore.md.");
     }
   }
 

@@ -18,7 +18,6 @@ import io.sluice.datanode.replication.replica.ReplicaContext;
 import io.sluice.datanode.replication.replica.SchemaAdmission;
 import io.sluice.datanode.replication.replica.SealPace;
 import io.sluice.datanode.replication.replica.SpaceLimits;
-import io.sluice.datanode.replication.scrub.BackedUpFiles;
 import io.sluice.datanode.replication.scrub.ScrubFigures;
 import io.sluice.datanode.replication.scrub.Scrubber;
 import io.sluice.storage.region.DurableImage;
@@ -133,7 +132,8 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
             () -> features.get(),
             database -> firstEntries.of(database));
     Incarnations incarnations = new Incarnations(options.incarnations());
-    RegionStores stores = new RegionStores(options.clusterId(), files.writer(), limits.memtables());
+    RegionStores stores =
+        new RegionStores(options.clusterId(), files.writer(), limits.memtables(), files.backups());
     ReplicaOpener opener =
         new ReplicaOpener(options, disks, incarnations, stores, machine.raft(), shared);
     this.replicas = new HostedReplicas(opener, failed);
@@ -260,11 +260,6 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
   /** From now on sealed files are looked at so often, and so fast. */
   public void scrub(ScrubOptions pace) {
     scrubber.pace(pace);
-  }
-
-  /** Sets the source of the corrupt files that no replica can supply. */
-  public void repairFrom(BackedUpFiles backups) {
-    scrubber.repairFrom(backups);
   }
 
   @Override

@@ -66,7 +66,7 @@ public final class FileReplacement {
       if (written != null) {
         Files.setLastModifiedTime(file.path(), written);
       }
-      Path target = folder.repaired(file.end());
+      Path target = folder.repaired(file.end(), window.ours());
       Files.move(file.path(), target, StandardCopyOption.ATOMIC_MOVE);
       placed.add(file.at(target));
     }

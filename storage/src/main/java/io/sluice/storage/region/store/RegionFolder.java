@@ -28,6 +28,8 @@ public record RegionFolder(Path root) {
   static final String FILES = "files";
 
   /** The names that this class gives to files in {@link #files}, also while they are written. */
+  private static final Pattern REPAIRED = Pattern.compile("\\.repaired-(\\d+)\\.tsfile$");
+
   private static final Pattern OWN_FILE =
       Pattern.compile(
           "\\d{20}(\\.loaded|\\.merged-\\d+-\\d+|\\.repaired-\\d+)?\\.tsfile"
@@ -117,9 +119,18 @@ public record RegionFolder(Path root) {
     return fresh(number -> String.format("%020d.merged-%d-%d.tsfile", end, orderIndex, number));
   }
 
-  /** A name for a peer's file that replaces a corrupt one; never that of an earlier attempt. */
-  Path repaired(long end) {
-    return fresh(number -> String.format("%020d.repaired-%d.tsfile", end, number));
+  /**
+   * A name for a file that replaces others. Its number exceeds theirs, because the removal of a
+   * missing file with the same name would delete the replacement.
+   */
+  Path repaired(long end, List<SealedFile> replaced) {
+    int first =
+        replaced.stream()
+            .map(file -> REPAIRED.matcher(file.path().toString()))
+            .mapToInt(name -> name.find() ? Integer.parseInt(name.group(1)) + 1 : 0)
+            .max()
+            .orElse(0);
+    return fresh(number -> String.format("%020d.repaired-%d.tsfile", end, first + number));
   }
 
   /**
@@ -150,7 +161,8 @@ public record RegionFolder(Path root) {
     }
   }
 
-  Path staged(String name) {
+  /** Returns the place of a file that waits for its LoadFile entry. */
+  public Path staged(String name) {
     return staging().resolve(name);
   }
 
@@ -162,7 +174,7 @@ public record RegionFolder(Path root) {
   void reconcile(List<SealedFile> listed, long durableIndex) throws IOException {
     Set<Path> keep = new HashSet<>();
     for (SealedFile file : listed) {
-      if (!Files.isRegularFile(file.path()) || Files.size(file.path()) != file.lengthBytes()) {
+      if (LostFiles.isLost(file)) {
         throw new RegionRefusedException(
             file.path()
                 + " is missing or not "

@@ -66,6 +66,12 @@ final class EditGuard {
         : OptionalLong.empty();
   }
 
+  /** Rejects a fetched or restored file that is already outdated, before it is sent to replicas. */
+  Optional<ApplyResult> earlyObjection(LogEntry.LoadFile load) {
+    OptionalLong readIndex = readIndexOf(load);
+    return readIndex.isPresent() ? check(load, readIndex.getAsLong()) : Optional.empty();
+  }
+
   /**
    * Appends any entry. Points that may overlap a change get a position mismatch.
    *

@@ -16,6 +16,7 @@ import io.sluice.storage.region.image.WritePart;
 import io.sluice.storage.region.store.MemoryBudget;
 import io.sluice.storage.region.store.RegionStore;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -242,6 +243,12 @@ public final class Proposals {
       throws IOException, InterruptedException {
     if (load.set().equals(store.image().appliedPositions().get(load.source()))) {
       return new Applied(store.image().index());
+    }
+    Optional<ApplyResult> objection = edits.earlyObjection(load);
+    if (objection.isPresent()) {
+      // The next attempt has other content and another name.
+      Files.deleteIfExists(store.folder().staged(load.stagedName()));
+      return objection.get();
     }
     if (!store.staged(load)) {
       return new Unavailable(

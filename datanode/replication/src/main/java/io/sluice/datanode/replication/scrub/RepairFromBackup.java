@@ -2,6 +2,8 @@ package io.sluice.datanode.replication.scrub;
 
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.region.scrub.BackedUpFiles;
+import io.sluice.storage.region.scrub.NoIntactCopyException;
 import io.sluice.storage.region.scrub.RepairWindow;
 import io.sluice.storage.region.store.FileReplacement;
 import io.sluice.storage.region.store.RegionStore;
@@ -10,7 +12,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.function.Consumer;
 
@@ -21,26 +22,30 @@ import java.util.function.Consumer;
 final class RepairFromBackup {
   private static final long AFTER_FAILURE_MS = 60_000;
   private static final long AFTER_ABSENCE_MS = 24 * 3_600_000L;
-  private static final String ABSENT = "no scheduled backup has it";
 
+  private final BackedUpFiles backups;
   private final Consumer<Path> removed;
   private final MonotonicClock clock;
 
-  /** When the files that no backup had are sought again. */
-  private final Map<SealedFile, Long> absentUntilMs = new HashMap<>();
+  /** The files that the backups could not supply. */
+  private final Map<SealedFile, Refusal> absent = new HashMap<>();
 
-  private String failure;
-  private long failedUntilMs = Long.MIN_VALUE;
+  /** Concerns all files. Null unless the store has failed. */
+  private Refusal outage;
 
-  RepairFromBackup(Consumer<Path> removed, MonotonicClock clock) {
+  /** An answer that is repeated for some time without asking. */
+  private record Refusal(String reason, long untilMs) {}
+
+  RepairFromBackup(BackedUpFiles backups, Consumer<Path> removed, MonotonicClock clock) {
+    this.backups = backups;
     this.removed = removed;
     this.clock = clock;
   }
 
   /** Lets the next repairs ask the store, whatever it has answered before. */
   void forgetAnswers() {
-    absentUntilMs.clear();
-    failedUntilMs = Long.MIN_VALUE;
+    absent.clear();
+    outage = null;
   }
 
   /**
@@ -48,39 +53,37 @@ final class RepairFromBackup {
    *
    * @throws IOException with the reason for which the file stays
    */
-  int repair(BackedUpFiles backups, RegionStore store, SealedFile file) throws IOException {
+  int repair(RegionStore store, SealedFile file) throws IOException {
     long nowMs = clock.nowMs();
-    absentUntilMs.values().removeIf(untilMs -> untilMs <= nowMs);
-    if (absentUntilMs.containsKey(file)) {
-      throw new IOException(ABSENT);
-    } else if (nowMs < failedUntilMs) {
-      throw new IOException(failure);
+    absent.values().removeIf(refusal -> refusal.untilMs() <= nowMs);
+    Refusal known = absent.getOrDefault(file, outage);
+    if (known != null && nowMs < known.untilMs()) {
+      throw new IOException(known.reason());
     }
     FileReplacement arriving = store.replacement();
     try {
       Path target = arriving.begin().resolve(file.path().getFileName());
-      OptionalInt backup = copy(backups, store.identity().regionId(), file, target);
-      if (backup.isEmpty()) {
-        absentUntilMs.put(file, nowMs + AFTER_ABSENCE_MS);
-        throw new IOException(ABSENT);
-      }
+      int backup = copy(store.identity().regionId(), file, target);
       if (!store.replace(new RepairWindow(List.of(file), List.of(file.at(target))), removed)) {
         throw new IOException("it was merged or removed meanwhile");
       }
-      return backup.getAsInt();
+      return backup;
     } finally {
       arriving.clear();
     }
   }
 
-  private OptionalInt copy(BackedUpFiles backups, UUID region, SealedFile file, Path target)
-      throws IOException {
+  private int copy(UUID region, SealedFile file, Path target) throws IOException {
     try {
       return backups.copy(region, file, target);
+    } catch (NoIntactCopyException e) {
+      absent.put(file, new Refusal(e.getMessage(), clock.nowMs() + AFTER_ABSENCE_MS));
+      throw e;
     } catch (IOException e) {
-      failure = "cannot read the backups: " + e.getMessage();
-      failedUntilMs = clock.nowMs() + AFTER_FAILURE_MS;
-      throw new IOException(failure, e);
+      outage =
+          new Refusal(
+              "cannot read the backups: " + e.getMessage(), clock.nowMs() + AFTER_FAILURE_MS);
+      throw new IOException(outage.reason(), e);
     }
   }
 }

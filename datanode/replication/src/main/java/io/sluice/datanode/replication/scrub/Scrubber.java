@@ -9,6 +9,7 @@ import io.sluice.datanode.replication.replica.ReplicaContext;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.replica.RegionScrub;
+import io.sluice.storage.region.scrub.BackedUpFiles;
 import io.sluice.storage.region.scrub.CorruptFileRegister;
 import io.sluice.storage.region.scrub.ScrubOptions;
 import io.sluice.storage.region.scrub.ScrubReport;
@@ -66,7 +67,6 @@ public final class Scrubber implements RegionScrub {
   private final AtomicLong bytesRead = new AtomicLong();
   private final AtomicLong filesRepaired = new AtomicLong();
   private volatile ScrubOptions options = ScrubOptions.ONLY_WHEN_ASKED;
-  private volatile BackedUpFiles backups = BackedUpFiles.NONE;
 
   /** Written by the thread that calls {@link #step}; null before the first. */
   private volatile ScrubRound round;
@@ -96,6 +96,7 @@ public final class Scrubber implements RegionScrub {
       Predicate<UUID> unwritten,
       CorruptFileRegister corrupt,
       FileRepair repair,
+      BackedUpFiles backups,
       Consumer<Path> doubted,
       ScrubCheckpoint place,
       Times times) {
@@ -103,7 +104,7 @@ public final class Scrubber implements RegionScrub {
     this.unwritten = unwritten;
     this.corrupt = corrupt;
     this.repair = repair;
-    this.fromBackup = new RepairFromBackup(doubted, times.clock());
+    this.fromBackup = new RepairFromBackup(backups, doubted, times.clock());
     this.doubted = doubted;
     this.place = place;
     this.times = times;
@@ -127,6 +128,7 @@ public final class Scrubber implements RegionScrub {
         unwritten,
         shared.corrupt(),
         new FileRepair(shared.peers(), shared.corrupt(), removed),
+        shared.merging().files().backups(),
         removed,
         new ScrubCheckpoint(folder.resolve("scrub-place")),
         new Times(WallClock.SYSTEM, shared.runtime().clock(), TimeUnit.MILLISECONDS::sleep));
@@ -134,11 +136,6 @@ public final class Scrubber implements RegionScrub {
 
   public void pace(ScrubOptions fresh) {
     options = fresh;
-  }
-
-  /** Sets the source of the files that no replica can supply. */
-  public void repairFrom(BackedUpFiles source) {
-    backups = source;
   }
 
   /** Since the process started. */
@@ -395,7 +392,7 @@ public final class Scrubber implements RegionScrub {
       source =
           outcome.repaired()
               ? "DataNode " + outcome.whence()
-              : "backup " + fromBackup.repair(backups, store, file);
+              : "backup " + fromBackup.repair(store, file);
     } catch (IOException e) {
       if (Thread.currentThread().isInterrupted()) {
         throw new InterruptedIOException("the node is closing");

@@ -8,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 import io.sluice.common.file.FlippedBit;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.status.StatusException;
-import io.sluice.datanode.replication.RegionHost;
 import io.sluice.datanode.replication.hosts.DirectPeers;
 import io.sluice.datanode.replication.hosts.HostCluster;
 import io.sluice.datanode.replication.hosts.HostNode;
@@ -23,7 +22,9 @@ import io.sluice.storage.region.Writes;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.region.replica.RegionScrub;
+import io.sluice.storage.region.scrub.BackedUpFiles;
 import io.sluice.storage.region.scrub.CorruptFileRegister;
+import io.sluice.storage.region.scrub.NoIntactCopyException;
 import io.sluice.storage.region.scrub.ScrubOptions;
 import io.sluice.storage.region.scrub.ScrubReport;
 import io.sluice.storage.tsfile.merge.TsFileMerger;
@@ -35,7 +36,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -59,6 +59,7 @@ class ScrubGroupTest {
   private final StoredPoints reader = StoredPoints.uncached();
   private final Map<String, Long> expected = new TreeMap<>();
   private final DirectPeers peers = new DirectPeers();
+  private volatile BackedUpFiles backups = BackedUpFiles.NONE;
   private HostCluster cluster;
   private RegionGroups groups;
 
@@ -68,7 +69,8 @@ class ScrubGroupTest {
         new FileTools(
             new TsFileSealer(SealOptions.DEFAULT),
             new TsFileMerger(SealOptions.DEFAULT),
-            reader.files()::forget);
+            reader.files()::forget,
+            (region, file, target) -> backups.copy(region, file, target));
     cluster =
         HostCluster.start(
             folder, 3, new HostNode.Setup(HostNode.small(64 << 20), peers, tools, NodeTls.OFF));
@@ -216,21 +218,60 @@ class ScrubGroupTest {
     SealedFile corrupt = files(1).get(1);
     byte[] intact = Files.readAllBytes(corrupt.path());
     FlippedBit.in(corrupt.path());
-    RegionHost host = cluster.node(1).host;
 
-    host.repairFrom(
+    backups =
         (region, file, target) -> {
           throw new IOException("the store is down");
-        });
+        };
     assertThat(scrub(1).corrupt().get(0).what()).contains("not repaired", "the store is down");
-    host.repairFrom(backupWith(new byte[intact.length]));
+    backups = backupWith(new byte[intact.length]);
     assertThat(scrub(1).corrupt()).noneMatch(ScrubReport.Found::repaired);
 
-    host.repairFrom(backupWith(intact));
+    backups = backupWith(intact);
     scrub(1);
     assertThat(corrupt.path()).doesNotExist();
-    assertThat(host.scrubFigures().corrupt()).isZero();
+    assertThat(cluster.node(1).host.scrubFigures().corrupt()).isZero();
     cluster.node(1).stop();
+    cluster.startNode(1);
+    groups.awaitLeader(id);
+    assertHolds(1);
+  }
+
+  @Test
+  void aDamagedCopyOfOneFileDoesNotStopTheRepairOfAnother() throws Exception {
+    write(1);
+    SealedFile lost = files(1).get(0);
+    BackedUpFiles ofSecond = backupWith(Files.readAllBytes(files(1).get(1).path()));
+    FlippedBit.in(lost.path());
+    FlippedBit.in(files(1).get(1).path());
+    backups =
+        (region, file, target) -> {
+          if (file.equals(lost)) {
+            throw new NoIntactCopyException("damaged too");
+          }
+          return ofSecond.copy(region, file, target);
+        };
+
+    assertThat(scrub(1).corrupt())
+        .extracting(ScrubReport.Found::repaired)
+        .containsExactly(false, true);
+  }
+
+  @Test
+  void aFileThatKeepsDisappearingReturnsEachTimeAlsoAtAStart() throws Exception {
+    write(1);
+    backups = backupWith(Files.readAllBytes(files(1).get(1).path()));
+
+    for (int round = 0; round < 2; round++) {
+      Files.delete(files(1).get(1).path());
+      scrub(1);
+      assertHolds(1);
+    }
+
+    Path file = files(1).get(1).path();
+    cluster.node(1).stop();
+    Files.write(file, new byte[1]);
+    reader.files().forget(file);
     cluster.startNode(1);
     groups.awaitLeader(id);
     assertHolds(1);
@@ -239,7 +280,7 @@ class ScrubGroupTest {
   private static BackedUpFiles backupWith(byte[] content) {
     return (region, file, target) -> {
       Files.write(target, content);
-      return OptionalInt.of(7);
+      return 7;
     };
   }
 
@@ -250,11 +291,11 @@ class ScrubGroupTest {
     long[] nowMs = {1_000};
     var searches = new AtomicInteger();
     Scrubber scrubber = scrubber(1, folder.resolve("place"), nowMs, new long[1]);
-    scrubber.repairFrom(
+    backups =
         (region, file, target) -> {
           searches.incrementAndGet();
-          return OptionalInt.empty();
-        });
+          throw new NoIntactCopyException();
+        };
 
     for (int minutes = 0; minutes < 36 * 60; minutes += 10) {
       nowMs[0] += 600_000;
@@ -347,6 +388,7 @@ class ScrubGroupTest {
             region -> false,
             corrupt,
             new FileRepair(peers.of(cluster, node), corrupt, reader.files()::forget),
+            (region, file, target) -> backups.copy(region, file, target),
             reader.files()::forget,
             new ScrubCheckpoint(place),
             new Scrubber.Times(() -> nowMs[0], () -> nowMs[0], ms -> restedMs[0] += ms));
