@@ -22,6 +22,12 @@ class Version030DataIT {
   void theDataOfAKilledNodeAndItsBackupOpen() throws Exception {
     LocalNode node = ReleasedData.start(CLUSTERS, "data-of-0.3.0.tar.gz");
     assertContents(node, "1 20.5 1.0", "2 99.5 2.0", "10 22.0 null");
+    try (Sql sql = Sql.at(node)) {
+      sql.run(
+          "DELETE TIMESERIES root.site17.**",
+          "RESTORE root.site17.** FROM BACKUP 1 IN '" + node.home().resolve("backup") + "'");
+    }
+    assertContents(node, "1 20.5 1.0", "2 99.5 2.0", "10 22.0 null");
     node.stop();
 
     DurableFiles.deleteTree(node.home().resolve("data"));

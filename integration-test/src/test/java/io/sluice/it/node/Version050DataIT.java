@@ -83,6 +83,12 @@ class Version050DataIT {
         cloud.home().resolve("backup.key").toString());
     start();
     assertCloud("1=1.5 2=2.5", "1=1.0");
+    try (Sql sql = atCloud()) {
+      sql.run(
+          "DELETE TIMESERIES root.own.**, root.site17.line.**",
+          "RESTORE root.** FROM BACKUP " + column(sql, "SHOW BACKUPS", "Backup").get(0));
+    }
+    assertCloud("1=1.5 2=2.5", "1=1.0");
     cloud.maintain("backup", "--take-over");
     assertPipeContinues();
     assertSettingsReturnAndTheOptInStays();

@@ -3,6 +3,7 @@ package io.sluice.datanode.restore;
 import static io.sluice.storage.region.Writes.row;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.backup.BackupItem;
 import io.sluice.common.backup.BackupItem.Kind;
@@ -26,6 +27,7 @@ import io.sluice.storage.tsfile.write.SealedFileWriter.Column;
 import io.sluice.storage.tsfile.write.SealedFileWriter.DevicePoints;
 import io.sluice.storage.tsfile.write.TsFileSealer;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Base64;
@@ -35,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.file.metadata.enums.CompressionType;
 import org.apache.tsfile.file.metadata.enums.TSEncoding;
@@ -97,6 +100,22 @@ class SeriesRestoreTest {
         .containsAllEntriesOf(
             Map.of(
                 AT + 1, "7", AT + 3, "7", AT + 1_000, "-1", AT + Long.MAX_VALUE / 4_000_000, "7"));
+  }
+
+  @Test
+  void rejectedFilesDoNotStayStaged() throws Exception {
+    addFile(7, 1, 1_000);
+
+    restore(writingBeforeEachLoad(new AtomicLong(999)));
+
+    node.clusterRegions.regionOf(DEVICE).flush().join();
+    await().ignoreExceptions().until(() -> stagedFiles() == 0);
+  }
+
+  private long stagedFiles() throws IOException {
+    try (Stream<Path> files = Files.walk(folder)) {
+      return files.filter(file -> file.getParent().endsWith("staging")).count();
+    }
   }
 
   @Test

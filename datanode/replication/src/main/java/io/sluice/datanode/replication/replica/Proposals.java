@@ -172,14 +172,27 @@ public final class Proposals {
 
   private CompletableFuture<ApplyResult> proposeAdmitted(LogEntry entry, Terms terms)
       throws StatusException, IOException, InterruptedException {
-    if (entry instanceof LogEntry.LoadFile load) {
-      ApplyResult known = beforeLoading(load);
-      if (known != null) {
-        return CompletableFuture.completedFuture(known);
+    long heapBytes = EntryEncoder.heapBytes(entry) + IN_FLIGHT_OVERHEAD_BYTES;
+    if (!(entry instanceof LogEntry.LoadFile load)) {
+      return proposeWithin(entry, terms, heapBytes);
+    }
+    ApplyResult known = beforeLoading(load);
+    return (known == null
+            ? proposeWithin(entry, terms, heapBytes)
+            : CompletableFuture.completedFuture(known))
+        .whenComplete((result, failure) -> discardIfOutdated(load, result));
+  }
+
+  /** After a mismatch, a fetch or a restore compares again and stages another file. */
+  private void discardIfOutdated(LogEntry.LoadFile load, ApplyResult result) {
+    if (result instanceof ApplyResult.AppliedPositionMismatch
+        && EditGuard.readIndexOf(load).isPresent()) {
+      try {
+        Files.deleteIfExists(store.folder().staged(load.stagedName()));
+      } catch (IOException e) {
+        LOG.warn("Region {}: {} stays staged until the next start", id, load.stagedName(), e);
       }
     }
-
-    return proposeWithin(entry, terms, EntryEncoder.heapBytes(entry) + IN_FLIGHT_OVERHEAD_BYTES);
   }
 
   private Unavailable admit(LogEntry entry) throws InterruptedException {
@@ -246,8 +259,6 @@ public final class Proposals {
     }
     Optional<ApplyResult> objection = edits.earlyObjection(load);
     if (objection.isPresent()) {
-      // The next attempt has other content and another name.
-      Files.deleteIfExists(store.folder().staged(load.stagedName()));
       return objection.get();
     }
     if (!store.staged(load)) {
