@@ -84,6 +84,9 @@ class RemediesIT {
   @Order(2)
   void aCorruptFileIsGivenUpOnlyWithForce() throws Exception {
     cloud.run("FLUSH");
+    // Without its key, the scrubber cannot take the file from a backup.
+    Path nodeKey = cloud.node().home().resolve("backup.key");
+    Files.delete(nodeKey);
     FlippedBit.in(cloud.node().tsFiles().get(0));
     assertThat(cloud.column("SCRUB REGIONS", "Result")).contains("DAMAGED");
     assertThat(request("REPAIR SENDERS '*'"))
@@ -91,6 +94,7 @@ class RemediesIT {
     assertThat(cloud.column("REPAIR REGIONS", "Result")).containsExactly("DAMAGED");
     assertThat(cloud.column("REPAIR REGIONS FORCE", "Result")).containsExactly("REPAIRED");
     assertThat(cloud.column("REPAIR REGIONS", "Result")).containsExactly("LOST");
+    Files.copy(key, nodeKey);
     awaitProblem("DATA_LOST", "corrupt file", "1970-01-01T00:00:01Z");
   }
 
