@@ -60,8 +60,10 @@ class GatedEntriesTest {
                 new LogEntry.LoadProperties(
                     new Source(new UUID(3, 3), new UUID(4, 4)),
                     PropertyPosition.NONE,
-                    PropertyPosition.NONE,
+                    new PropertyPosition(1, 1, 1, 1),
                     List.of())),
+            new Gated(
+                Feature.RESTORED_SERIES, LogEntry.LoadProperties.restored(Source.LOAD, List.of())),
             new Gated(Feature.LARGE_ENTRIES, Writes.tablet("root.x.wide", 0, 1, 10_000)),
             new Gated(Feature.SENDER_CERTIFICATES, checkpoint("CN=edge")));
     var options =

@@ -89,6 +89,10 @@ record CatalogProperties(ClusterRegions regions, TargetCalls calls, Source sourc
   private List<SeriesConflict> load(
       List<PropertyUpdate> updates, Map<UUID, PropertyState> expect, PropertyPosition set)
       throws TargetUnavailableException {
+    if (set.equals(PropertyPosition.NONE)) {
+      // A region would take it for a restore, and create series that no privilege was checked for.
+      throw new TargetUnavailableException("a batch of properties has no position");
+    }
     List<RegionAccess> targets = targets();
     if (!targets.stream().map(RegionAccess::id).allMatch(expect::containsKey)) {
       throw new TargetUnavailableException("the regions of " + database + " have changed");
