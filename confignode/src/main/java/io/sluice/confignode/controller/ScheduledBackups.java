@@ -95,8 +95,8 @@ public final class ScheduledBackups implements AutoCloseable {
       return stop(image);
     } else if (schedule.isDue(
         image.backups(), access, intervalMs(), wallClock.nowMs(), clock.nowMs())) {
-      context.decide(new BackupCommand.Begin());
       Optional<String> obstacle = obstacle(image);
+      context.decide(new BackupCommand.Begin(obstacle.isEmpty()));
       activity =
           obstacle.map(reason -> "Waiting because " + reason).or(() -> Optional.of("Starting"));
       if (obstacle.isPresent()) {

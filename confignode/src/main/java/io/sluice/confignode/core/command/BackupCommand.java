@@ -25,14 +25,19 @@ public sealed interface BackupCommand extends Command {
         : List.of(new MetadataRecord.BackupsSet(after));
   }
 
-  /** Switches the schedule on, and begins a round unless one is unfinished. */
-  record Begin() implements BackupCommand {
+  /**
+   * Switches the schedule on, and leaves a round unfinished.
+   *
+   * @param attempts whether the copies begin now. They get a new round, so that the backup counts
+   *     for all that was delivered during earlier attempts.
+   */
+  record Begin(boolean attempts) implements BackupCommand {
     @Override
     public BackupsImage apply(BackupsImage before, long nowMs) {
       return new BackupsImage(
           before.restore(),
           before.isScheduled() ? before.sinceMs() : Math.max(1, nowMs),
-          before.completed() + 1,
+          attempts || before.begun() == before.completed() ? before.begun() + 1 : before.begun(),
           before.last(),
           before.failure());
     }

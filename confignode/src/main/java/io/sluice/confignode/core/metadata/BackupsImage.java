@@ -8,8 +8,7 @@ import java.util.UUID;
  *
  * @param restore chosen at random by the latest restore of the cluster
  * @param sinceMs when the schedule was switched on, or the restored backup began; 0 while it is off
- * @param begun the latest round. It lasts, through any number of attempts, until a backup is
- *     complete.
+ * @param begun the latest round. Each attempt at a backup has its own.
  * @param failure why the latest attempt has failed; empty if it has not
  */
 public record BackupsImage(

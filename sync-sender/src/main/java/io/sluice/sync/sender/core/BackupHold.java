@@ -21,25 +21,26 @@ public record BackupHold(
       new BackupHold(BackupRounds.NONE, 0, Map.of(), Optional.empty());
 
   /**
-   * Log indexes of a region.
+   * Log indexes of a region. A backup has a position if its round is later than the one that the
+   * receiver reported with that position. Only the latest round can be completed, so of all earlier
+   * rounds, one position suffices.
    *
    * @param deliveredTo had arrived before the successor of {@code round} began
-   * @param lastPosition the latest position that was known
+   * @param lastPosition the same for the round of the latest report
    */
   public record Mark(long backedUpTo, long deliveredTo, long round, long lastPosition) {
     private static final Mark NONE = new Mark(0, 0, 0, 0);
 
-    private Mark after(BackupRounds now, long position) {
-      boolean covered = now.completed() > round;
-      long backedUp = covered ? deliveredTo : backedUpTo;
-      if (position == 0) {
-        return new Mark(backedUp, deliveredTo, round, lastPosition);
-      }
-      // Replacing the mark that the running backup will cover could postpone it forever.
-      return covered || round == now.begun()
-          ? new Mark(Math.min(backedUp, position), position, now.begun(), position)
-          : new Mark(
-              Math.min(backedUp, position), Math.min(deliveredTo, position), round, position);
+    private Mark after(long lastRound, BackupRounds now, long position) {
+      long covered =
+          now.completed() > lastRound ? lastPosition : now.completed() > round ? deliveredTo : 0;
+      boolean nextRound = now.begun() > lastRound;
+      long known = position == 0 ? lastPosition : position;
+      return new Mark(
+          Math.min(known, Math.max(backedUpTo, covered)),
+          Math.min(known, nextRound ? lastPosition : deliveredTo),
+          nextRound ? lastRound : round,
+          known);
     }
   }
 
@@ -48,7 +49,7 @@ public record BackupHold(
    * pipe's positions worthless.
    */
   public boolean isOutdatedBy(BackupRounds now) {
-    // While a round is being announced, the nodes of a receiver differ by one.
+    // While a round is being announced, the nodes of a receiver report different ones.
     return !now.history().equals(rounds.history()) || now.begun() < rounds.completed();
   }
 
@@ -64,7 +65,7 @@ public record BackupHold(
           (region, position) ->
               next.put(
                   region,
-                  marks.getOrDefault(region, new Mark(0, 0, now.begun(), 0)).after(now, position)));
+                  marks.getOrDefault(region, Mark.NONE).after(rounds.begun(), now, position)));
     }
     return new BackupHold(
         now,
@@ -118,16 +119,16 @@ public record BackupHold(
   }
 
   /**
-   * Returns whether more has happened since an earlier state than that deliveries have advanced.
+   * Returns whether more has happened since an earlier state than that deliveries have advanced and
+   * rounds have begun. A failing receiver begins a round every minute.
    */
   public boolean isWorthSaving(BackupHold earlier) {
-    return !rounds.equals(earlier.rounds)
+    return !rounds.history().equals(earlier.rounds.history())
+        || rounds.completed() != earlier.rounds.completed()
         || revision != earlier.revision
         || !former.equals(earlier.former)
         || !marks.keySet().equals(earlier.marks.keySet())
-        || marks.entrySet().stream()
-            .anyMatch(
-                mark ->
-                    mark.getValue().deliveredTo() < earlier.marks.get(mark.getKey()).deliveredTo());
+        || marks.keySet().stream()
+            .anyMatch(region -> lastPosition(region) < earlier.lastPosition(region));
   }
 }

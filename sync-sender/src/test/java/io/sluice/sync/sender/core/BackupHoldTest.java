@@ -15,7 +15,7 @@ class BackupHoldTest {
   private static final UUID REGION = new UUID(1, 1);
 
   @Test
-  void nothingIsReleasedBeforeABackupHasItAndEverythingAfterTwo() {
+  void nothingIsReleasedBeforeABackupHasItAndEverythingAfterTheFirstGoodOne() {
     for (int seed = 0; seed < 2_000; seed++) {
       var random = new Random(seed);
       var history = new History();
@@ -25,7 +25,8 @@ class BackupHoldTest {
               history::heartbeat,
               history::heartbeat,
               history::advanceBackup,
-              history::advanceBackup);
+              history::advanceBackup,
+              history::beginAttempt);
       List<Runnable> faults = List.of(history::restoreCloud, history::restartEdge);
       for (int step = 0; step < 200; step++) {
         List<Runnable> choices = random.nextInt(15) == 0 ? faults : events;
@@ -35,12 +36,18 @@ class BackupHoldTest {
             .isLessThanOrEqualTo(history.inBackup);
       }
       history.heartbeat();
-      history.deliver();
-      // The rest of the present backup, and two more.
-      for (int step = 0; step < 9; step++) {
+      for (int failures = random.nextInt(3); failures >= 0; failures--) {
+        history.deliver();
         history.heartbeat();
+        history.beginAttempt();
+      }
+      for (int step = 0; step < 2; step++) {
+        if (random.nextBoolean()) {
+          history.heartbeat();
+        }
         history.advanceBackup();
       }
+      history.heartbeat();
       assertThat(history.hold.backedUpTo(REGION)).as("seed %d", seed).isEqualTo(history.atCloud);
     }
   }
@@ -62,12 +69,18 @@ class BackupHoldTest {
       BackupHold before = hold;
       hold = before.after(rounds, 0, Map.of(REGION, position));
       position = before.isOutdatedBy(rounds) ? 0 : position;
-      saved = hold.isWorthSaving(before) ? hold : saved;
+      saved = hold.isWorthSaving(saved) ? hold : saved;
+    }
+
+    /** An attempt that is under way has failed. */
+    void beginAttempt() {
+      copied = OptionalLong.empty();
+      rounds = new BackupRounds(rounds.history(), rounds.begun() + 1, rounds.completed());
     }
 
     void advanceBackup() {
       if (rounds.begun() == rounds.completed()) {
-        rounds = new BackupRounds(rounds.history(), rounds.begun() + 1, rounds.completed());
+        beginAttempt();
       } else if (copied.isEmpty()) {
         copied = OptionalLong.of(atCloud);
       } else {
