@@ -111,7 +111,7 @@ groups:
           summary: Node {{ $labels.instance }} has a problem of kind {{ $labels.kind }}.
           description: SHOW CONTINUOUS QUERIES or the node's log gives the cause.
       - alert: SluiceBackupFailed
-        expr: max by (cluster, code) (sluice_problem{kind!="edge",code=~"BACKUP_FAILED|BACKUP_DAMAGED",silenced="false"}) > 0
+        expr: max by (cluster, code) (sluice_problem{kind!="edge",code=~"BACKUP_FAILED|BACKUP_DAMAGED|BACKUP_IN_HOME",silenced="false"}) > 0
         for: 5m
         labels: {severity: critical}
         annotations:

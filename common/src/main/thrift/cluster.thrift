@@ -1038,6 +1038,19 @@ struct BackupJob {
   5: optional i64 descentMs
 }
 
+struct BackupUsageInfo {
+  1: required i64 requests
+  2: required i64 uploadedBytes
+  3: required i64 downloadedBytes
+  4: required i64 checkedBytes
+}
+
+struct BackupCostInfo {
+  1: required BackupUsageInfo own
+  2: required BackupUsageInfo month
+  3: required i32 checkDays
+}
+
 /** A success without a number means that the job is still running. */
 struct BackupJobResp {
   1: required Status status
@@ -1047,6 +1060,9 @@ struct BackupJobResp {
   4: optional i64 uploadedBytes
   5: optional string damage
   6: optional i64 corruptFiles
+  /** Both since 0.6.0. */
+  7: optional BackupCostInfo cost
+  8: optional bool targetInHome
 }
 
 /** The row of SHOW BACKUP. */
@@ -1059,6 +1075,8 @@ struct BackupStatusResp {
   6: optional i64 startedAtMs
   7: optional i64 sizeBytes
   8: optional i64 uploadedBytes
+  /** Since 0.6.0. */
+  9: optional BackupCostInfo cost
 }
 
 /** A row of SHOW BALANCER. */

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.stream.Stream;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
@@ -17,14 +17,19 @@ import software.amazon.awssdk.services.s3.S3ClientBuilder;
 
 /** Creates clients from the standard AWS environment variables and files. */
 public final class S3Buckets implements ObjectStore.Buckets {
-  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
-  private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
-
   /** Ends an upload that a store has stopped reading, which no socket timeout does. */
   private static final Duration ATTEMPT_TIMEOUT = Duration.ofMinutes(5);
 
   @Override
   public ObjectStore open(String bucket, String prefix) throws IOException {
+    return open(bucket, prefix, new Variables(System.getenv()), credentials());
+  }
+
+  static ObjectStore open(
+      String bucket, String prefix, Variables variables, AwsCredentialsProvider credentials)
+      throws IOException {
+    Optional<String> endpoint = variables.first("AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL");
+    boolean secure = endpoint.filter(url -> url.startsWith("http://")).isEmpty();
     // Other stores than AWS's often reject its newer checksums and the chunked encoding.
     S3ClientBuilder client =
         S3Client.builder()
@@ -32,17 +37,13 @@ public final class S3Buckets implements ObjectStore.Buckets {
             .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
             .serviceConfiguration(
                 service -> service.chunkedEncodingEnabled(false).expectContinueEnabled(false))
-            .httpClientBuilder(
-                UrlConnectionHttpClient.builder()
-                    .connectionTimeout(CONNECT_TIMEOUT)
-                    .socketTimeout(READ_TIMEOUT))
+            .httpClient(UrlConnectionHttpClient.create(StoreConnections.of(variables, secure)))
             .overrideConfiguration(calls -> calls.apiCallAttemptTimeout(ATTEMPT_TIMEOUT));
-    Optional<String> endpoint = variable("AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL");
     if (endpoint.isPresent()) {
       client.endpointOverride(parse(endpoint.get())).forcePathStyle(true).region(Region.US_EAST_1);
     }
-    variable("AWS_REGION", "AWS_DEFAULT_REGION").map(Region::of).ifPresent(client::region);
-    client.credentialsProvider(credentials());
+    variables.first("AWS_REGION", "AWS_DEFAULT_REGION").map(Region::of).ifPresent(client::region);
+    client.credentialsProvider(credentials);
     try {
       return new S3Store(client.build(), bucket, prefix);
     } catch (SdkException e) {
@@ -73,12 +74,5 @@ public final class S3Buckets implements ObjectStore.Buckets {
           "AWS_ENDPOINT_URL must have the form https://HOST or http://HOST:PORT, without credentials.");
     }
     return URI.create(endpoint);
-  }
-
-  private static Optional<String> variable(String... names) {
-    return Stream.of(names)
-        .map(name -> System.getenv().getOrDefault(name, "").strip())
-        .filter(value -> !value.isEmpty())
-        .findFirst();
   }
 }

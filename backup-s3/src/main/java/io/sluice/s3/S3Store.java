@@ -1,15 +1,20 @@
 package io.sluice.s3;
 
+import io.sluice.common.thread.Backoff;
 import io.sluice.maintenance.objects.ObjectStore;
 import io.sluice.maintenance.objects.StoreUnavailableException;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
+import java.security.cert.CertificateException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ObjLongConsumer;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLException;
 import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -22,28 +27,52 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.utils.Md5Utils;
 
 /** The objects below a prefix in a bucket. The client repeats a failed request a few times. */
-record S3Store(S3Client client, String bucket, String prefix) implements ObjectStore {
+final class S3Store implements ObjectStore {
   private static final Set<Integer> CONDITION_FAILED = Set.of(409, 412);
+  private static final Set<Integer> TOO_FAST = Set.of(429, 503);
+  private static final int WRITE_ATTEMPTS_MAX = 3;
+
+  /** Some stores allow one write per key and second. The client's own pauses can be shorter. */
+  private static final long WRITE_PAUSE_MS = 1_100;
+
+  private final S3Client client;
+  private final String bucket;
+  private final String prefix;
+
+  /** Whether the store has shown that it needs the ETag in If-Match without its quotes. */
+  private volatile boolean omitsQuotes;
+
+  S3Store(S3Client client, String bucket, String prefix) {
+    this.client = client;
+    this.bucket = bucket;
+    this.prefix = prefix;
+  }
 
   @Override
-  public Optional<String> listPage(Optional<String> page, ObjLongConsumer<String> visitor)
-      throws IOException {
+  public Optional<String> listPage(
+      String names, Optional<String> page, ObjLongConsumer<String> visitor) throws IOException {
     try {
       ListObjectsV2Response answer =
           client.listObjectsV2(
               request ->
-                  request.bucket(bucket).prefix(prefix).continuationToken(page.orElse(null)));
+                  request
+                      .bucket(bucket)
+                      .prefix(prefix + names)
+                      .continuationToken(page.orElse(null)));
+      Optional<String> next =
+          Optional.ofNullable(answer.nextContinuationToken()).filter(token -> !token.isEmpty());
+      // The client takes an answer without content for an empty listing.
+      if (answer.isTruncated() == null
+          ? answer.name() == null && !answer.hasContents()
+          : answer.isTruncated() && next.isEmpty()) {
+        throw new IOException(
+            "Cannot list " + this + ": the store has ended the listing before its last object.");
+      }
       // Consoles create an empty object for each folder.
       answer.contents().stream()
           .filter(object -> !object.key().endsWith("/"))
           .forEach(
               object -> visitor.accept(object.key().substring(prefix.length()), object.size()));
-      Optional<String> next =
-          Optional.ofNullable(answer.nextContinuationToken()).filter(token -> !token.isEmpty());
-      if (next.isEmpty() && Boolean.TRUE.equals(answer.isTruncated())) {
-        throw new IOException(
-            "Cannot list " + this + ": the store has ended the listing before its last object.");
-      }
       return next;
     } catch (SdkException | UncheckedIOException e) {
       throw failure("list", e);
@@ -91,8 +120,28 @@ record S3Store(S3Client client, String bucket, String prefix) implements ObjectS
   @Override
   public Optional<String> replace(String name, Optional<String> expected, byte[] content)
       throws IOException {
-    PutObjectRequest.Builder request = PutObjectRequest.builder();
-    expected.ifPresentOrElse(request::ifMatch, () -> request.ifNoneMatch("*"));
+    if (expected.isEmpty()) {
+      return writeIf(PutObjectRequest.builder().ifNoneMatch("*"), name, content);
+    }
+    String bare = expected.get().replace("\"", "");
+    if (!omitsQuotes) {
+      Optional<String> version =
+          writeIf(PutObjectRequest.builder().ifMatch(expected.get()), name, content);
+      // Another store may ignore a condition without quotes, so only a wrong refusal leads to it.
+      if (version.isPresent()
+          || getVersioned(name).map(Versioned::version).filter(expected.get()::equals).isEmpty()) {
+        return version;
+      }
+    }
+    Optional<String> version = writeIf(PutObjectRequest.builder().ifMatch(bare), name, content);
+    if (version.isPresent()) {
+      omitsQuotes = true;
+    }
+    return version;
+  }
+
+  private Optional<String> writeIf(PutObjectRequest.Builder request, String name, byte[] content)
+      throws IOException {
     try {
       return Optional.ofNullable(upload(request, name, content));
     } catch (SdkException | UncheckedIOException e) {
@@ -103,27 +152,35 @@ record S3Store(S3Client client, String bucket, String prefix) implements ObjectS
     }
   }
 
-  private String upload(PutObjectRequest.Builder request, String name, byte[] content) {
-    return client
-        .putObject(
-            request
-                .bucket(bucket)
-                .key(prefix + name)
-                .contentMD5(Md5Utils.md5AsBase64(content))
-                .build(),
-            RequestBody.fromContentProvider(
-                () -> new ByteArrayInputStream(content),
-                content.length,
-                "application/octet-stream"))
-        .eTag();
+  private String upload(PutObjectRequest.Builder request, String name, byte[] content)
+      throws InterruptedIOException {
+    request.bucket(bucket).key(prefix + name).contentMD5(Md5Utils.md5AsBase64(content));
+    RequestBody body =
+        RequestBody.fromContentProvider(
+            () -> new ByteArrayInputStream(content), content.length, "application/octet-stream");
+    return paced(() -> client.putObject(request.build(), body)).eTag();
   }
 
   @Override
   public void delete(String name) throws IOException {
     try {
-      client.deleteObject(request -> request.bucket(bucket).key(prefix + name));
+      paced(() -> client.deleteObject(request -> request.bucket(bucket).key(prefix + name)));
     } catch (SdkException | UncheckedIOException e) {
       throw failure("delete from", e);
+    }
+  }
+
+  private static <T> T paced(Supplier<T> write) throws InterruptedIOException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return write.get();
+      } catch (S3Exception e) {
+        if (attempt == WRITE_ATTEMPTS_MAX || !TOO_FAST.contains(e.statusCode())) {
+          throw e;
+        }
+      }
+      Backoff.endless(4 * WRITE_PAUSE_MS)
+          .pause(cause -> new InterruptedIOException("Interrupted while waiting for the store"));
     }
   }
 
@@ -159,6 +216,7 @@ record S3Store(S3Client client, String bucket, String prefix) implements ObjectS
       case "PermanentRedirect", "AuthorizationHeaderMalformed" ->
           "the bucket is in another region. Check AWS_REGION";
       case "RequestTimeTooSkewed" -> "the clock of this machine differs too much from the store's";
+      case "HTTP 407" -> "the proxy needs credentials. Put them into HTTP_PROXY";
       default -> "the store answers " + code;
     };
   }
@@ -168,10 +226,15 @@ record S3Store(S3Client client, String bucket, String prefix) implements ObjectS
     while (cause.getCause() != null && !(cause instanceof IOException)) {
       cause = cause.getCause();
     }
-    return "the store cannot be reached (%s). Check the network and AWS_ENDPOINT_URL"
-        .formatted(
-            cause.getClass().getSimpleName()
-                + (cause instanceof IOException ? ": " + cause.getMessage() : ""));
+    String reason =
+        cause.getClass().getSimpleName()
+            + (cause instanceof IOException ? ": " + cause.getMessage() : "");
+    if (cause instanceof SSLException && cause.getCause() instanceof CertificateException) {
+      return "its certificate is not accepted (%s). For a private authority, set AWS_CA_BUNDLE"
+          .formatted(reason);
+    }
+    return "the store cannot be reached (%s). Check the network, AWS_ENDPOINT_URL and HTTPS_PROXY"
+        .formatted(reason);
   }
 
   @Override

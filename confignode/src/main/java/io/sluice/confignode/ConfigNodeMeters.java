@@ -2,6 +2,7 @@ package io.sluice.confignode;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.common.backup.cost.BackupUsage;
 import io.sluice.common.rpc.NodeStatus;
 import io.sluice.common.time.WallClock;
 import io.sluice.confignode.controller.LeaderTasks;
@@ -12,7 +13,9 @@ import io.sluice.confignode.core.metadata.Pipe;
 import io.sluice.confignode.raft.MetadataGroup;
 import io.sluice.confignode.service.ReplicaConverter;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.ToLongBiFunction;
+import java.util.function.ToLongFunction;
 
 /** What a ConfigNode shows of itself and, while it leads, of the cluster. */
 final class ConfigNodeMeters {
@@ -32,6 +35,18 @@ final class ConfigNodeMeters {
             "sluice.cluster.backup.age.seconds", () -> backupAgeSeconds(group.image().backups()))
         .description("since the last complete scheduled backup began")
         .register(registry);
+    Map.<String, ToLongFunction<BackupUsage>>of(
+            "requests", BackupUsage::requests,
+            "uploaded.bytes", BackupUsage::uploadedBytes,
+            "downloaded.bytes", BackupUsage::downloadedBytes,
+            "checked.bytes", BackupUsage::checkedBytes)
+        .forEach(
+            (name, figure) ->
+                Gauge.builder(
+                        "sluice.cluster.backup.month." + name,
+                        () -> figure.applyAsLong(monthUsage(group.image().backups())))
+                    .description("of the backups in the calendar month, as of the last one")
+                    .register(registry));
     Gauge.builder("sluice.pipe.busy", () -> leading.duties().map(LeaderTasks::pipesBusy).orElse(0))
         .description("pipes with a statement under way or waiting; 0 on those that do not lead")
         .register(registry);
@@ -90,5 +105,9 @@ final class ConfigNodeMeters {
     return backups.isScheduled()
         ? (WallClock.SYSTEM.nowMs() - backups.unprotectedSinceMs()) / 1e3
         : Double.NaN;
+  }
+
+  private static BackupUsage monthUsage(BackupsImage backups) {
+    return backups.last().map(last -> last.cost().month()).orElse(BackupUsage.NONE);
   }
 }

@@ -22,6 +22,7 @@ final class Arguments {
           "--take-over",
           "--accept-loss",
           "--unpin",
+          "--rescan",
           "--closed",
           "--standalone",
           "--rehearsal",

@@ -17,6 +17,7 @@ import io.sluice.maintenance.model.InsertedHistory;
 import io.sluice.maintenance.objects.ObjectStore;
 import io.sluice.maintenance.objects.PatientStore;
 import io.sluice.maintenance.repository.BackupKey;
+import io.sluice.maintenance.repository.CostBench;
 import io.sluice.maintenance.repository.Repository;
 import io.sluice.maintenance.repository.RepositoryReader;
 import io.sluice.maintenance.restore.BackupCheck;
@@ -71,7 +72,8 @@ public record Maintenance(
                     "--init",
                     "--take-over",
                     "--accept-loss",
-                    "--unpin"));
+                    "--unpin",
+                    "--rescan"));
         case "backup-job" ->
             backupJob(
                 new Arguments(
@@ -124,6 +126,9 @@ public record Maintenance(
         case "bench-history" ->
             insertHistory(
                 new Arguments(words, "--home", "--conf", "--days", "--days-with-readings"));
+        case "bench-backup-cost" ->
+            CostBench.run(
+                new Arguments(words, "--objects").number("--objects", 2_000).orElse(72_000), out);
         default -> throw new UsageException("unknown command " + command);
       }
       return 0;
@@ -137,11 +142,14 @@ public record Maintenance(
   }
 
   private void backup(Arguments arguments) throws UsageException, IOException {
-    if (Stream.of("--to", "--init", "--take-over", "--unpin").filter(arguments::has).count() > 1
+    if (Stream.of("--to", "--init", "--take-over", "--unpin", "--rescan")
+                .filter(arguments::has)
+                .count()
+            > 1
         || (arguments.has("--accept-loss") && !arguments.has("--take-over"))
         || (arguments.has("--keep") && !arguments.has("--to"))) {
       throw new UsageException(
-          "give only one of --init, --take-over [--accept-loss], --unpin and --to DIR [--keep N]");
+          "give only one of --init, --take-over [--accept-loss], --unpin, --rescan and --to DIR [--keep N]");
     }
     if (arguments.has("--to")) {
       if (ObjectStore.isBucket(arguments.location("--to"))) {
@@ -160,6 +168,8 @@ public record Maintenance(
       target.takeOver(node(arguments), arguments.has("--accept-loss"));
     } else if (arguments.has("--unpin")) {
       target.unpin(node(arguments));
+    } else if (arguments.has("--rescan")) {
+      target.rescan(node(arguments));
     } else if (target.settings().get(BackupParameters.TARGET).isEmpty()) {
       throw new UsageException("--to DIR is required unless backup_target is set");
     } else {

@@ -116,7 +116,9 @@ public final class BackupJobs {
         .setSizeBytes(report.sizeBytes())
         .setUploadedBytes(report.uploadedBytes())
         .setCorruptFiles(report.corruptFiles())
-        .setDamage(report.damage());
+        .setDamage(report.damage())
+        .setCost(CostConverter.toInfo(report.cost()))
+        .setTargetInHome(report.targetInHome());
   }
 
   private static BackupJobResp failure(String reason) {

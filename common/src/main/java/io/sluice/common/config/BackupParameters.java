@@ -42,10 +42,17 @@ public final class BackupParameters {
           "backup_check_interval",
           Parameter.parsed(INTERVAL_RANGE, BackupParameters::interval),
           "30d",
-          "The time in which all objects in the target are downloaded and verified once. Each backup checks its share.");
+          "The time in which all objects in the target are downloaded and verified once, if backup_check_budget allows it. Each backup checks its share.");
+
+  public static final Parameter<Long> CHECK_BUDGET =
+      parameter(
+          "backup_check_budget",
+          Parameter.parsed("a size per month, such as 50GB/month", BackupParameters::monthlyBytes),
+          "50GB/month",
+          "How much the checks may download from the target in each calendar month in UTC. An empty value removes the limit.");
 
   public static final List<Parameter<?>> ALL =
-      List.of(TARGET, INTERVAL, KEEP, KEY_FILE, CHECK_INTERVAL);
+      List.of(TARGET, INTERVAL, KEEP, KEY_FILE, CHECK_INTERVAL, CHECK_BUDGET);
 
   private BackupParameters() {}
 
@@ -68,6 +75,22 @@ public final class BackupParameters {
           "expected a directory or s3://BUCKET/PREFIX, with letters, digits and . - _ = / in the prefix. The endpoint and the credentials belong in the AWS environment variables");
     }
     return text;
+  }
+
+  private static long monthlyBytes(String text) {
+    if (text.isEmpty()) {
+      return Long.MAX_VALUE;
+    }
+    String advice = "'" + text + "' is not a size per month, such as 50GB/month or 1.5TiB/month";
+    try {
+      ByteBudget budget = ByteBudget.parse(text);
+      if (budget.period() == ByteBudget.Period.MONTH) {
+        return budget.bytes();
+      }
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(advice, e);
+    }
+    throw new IllegalArgumentException(advice);
   }
 
   private static Duration interval(String text) {

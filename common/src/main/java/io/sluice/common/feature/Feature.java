@@ -65,6 +65,7 @@ public enum Feature {
   WAITING_SERIES(6, "series that wait for room at the receiver"),
   SETTING_VERSIONS(6, "versions of the settings of senders"),
   QUORUM_BACKUPS(6, "backups while a node is down"),
+  BACKUP_COSTS(6, "the cost of backups"),
   RESTORED_SERIES(6, "RESTORE"),
   REMOTE_OPERATIONS(
       6, "starting, releasing and recomputing at senders, their sampling and their usage");

@@ -293,6 +293,12 @@ public enum ProblemCode {
       InCause.NONE,
       0,
       "Repair corrupt files. For lost objects, check the disk or the lifecycle rules of backup_target, and run sluice check-backup."),
+  BACKUP_IN_HOME(
+      Origin.OBSERVER,
+      Severity.WARNING,
+      InCause.NONE,
+      0,
+      "Set backup_target to s3://BUCKET/PREFIX or to a directory on another machine, and run sluice backup --init."),
   NOT_BACKED_UP(
       Origin.NODE,
       Severity.WARNING,

@@ -1,5 +1,6 @@
 package io.sluice.common.sync;
 
+import io.sluice.common.config.ByteBudget;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.path.PatternList;

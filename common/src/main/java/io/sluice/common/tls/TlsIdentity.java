@@ -280,6 +280,12 @@ public final class TlsIdentity {
     return BoxHello.isSentBy(now.own(), now.trust());
   }
 
+  /** Returns a manager with the standard checks that trusts only the authorities in a file. */
+  public static X509ExtendedTrustManager standardTrustIn(StoreFile file)
+      throws GeneralSecurityException, SettingsException {
+    return authorities(StoreContent.trusted(file));
+  }
+
   /** Returns a manager like {@link #trustManager()} that trusts only this authority. */
   public static X509ExtendedTrustManager trustManagerOf(X509Certificate authority)
       throws GeneralSecurityException, IOException {

@@ -3,6 +3,7 @@ package io.sluice.common.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.common.config.ByteBudget;
 import io.sluice.common.path.PathPattern;
 import java.time.ZoneOffset;
 import java.util.Map;

@@ -1,5 +1,7 @@
 package io.sluice.confignode.controller;
 
+import io.sluice.common.backup.CostConverter;
+import io.sluice.common.backup.cost.BackupCost;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.net.InternalClients;
 import io.sluice.common.rpc.BackupJob;
@@ -61,6 +63,8 @@ final class BackupAttempt {
 
   private long descentMs;
   private long uploadedBytes;
+  private BackupCost cost = BackupCost.NONE;
+  private String holder = "";
   private int silentCalls;
   private boolean corrupt;
 
@@ -184,6 +188,10 @@ final class BackupAttempt {
       return Optional.empty();
     }
     uploadedBytes += answer.getUploadedBytes();
+    if (answer.isSetCost() && image.featureLevel() >= Feature.BACKUP_COSTS.level()) {
+      cost = cost.then(CostConverter.fromInfo(answer.getCost()));
+      holder = answer.isTargetInHome() ? copy.node() : holder;
+    }
     if (!answer.getDamage().isEmpty()) {
       damage.addAll(List.of(answer.getDamage().split("; ")));
     }
@@ -207,7 +215,9 @@ final class BackupAttempt {
               access,
               answer.getSizeBytes(),
               uploadedBytes,
-              String.join("; ", damage)));
+              String.join("; ", damage),
+              cost,
+              holder));
     }
     next();
     return Optional.empty();

@@ -1,5 +1,7 @@
 package io.sluice.confignode.controller;
 
+import io.sluice.common.backup.CostConverter;
+import io.sluice.common.backup.cost.BackupCost;
 import io.sluice.common.config.BackupParameters;
 import io.sluice.common.config.Parameter;
 import io.sluice.common.config.Rehearsal;
@@ -233,7 +235,11 @@ public final class ScheduledBackups implements AutoCloseable {
                 row.setNumber(last.number())
                     .setStartedAtMs(last.startedAtMs())
                     .setSizeBytes(last.sizeBytes())
-                    .setUploadedBytes(last.uploadedBytes()));
+                    .setUploadedBytes(last.uploadedBytes())
+                    .setCost(
+                        last.cost().equals(BackupCost.NONE)
+                            ? null
+                            : CostConverter.toInfo(last.cost())));
 
     if (rehearsal) {
       return row.setState("OFF").setMessage(Rehearsal.NO_BACKUPS);
@@ -247,7 +253,21 @@ public final class ScheduledBackups implements AutoCloseable {
     }
     return doing.isPresent() || backups.last().isEmpty()
         ? row.setState("RUNNING").setMessage(doing.orElse("Starting"))
-        : row.setState("OK").setMessage((omission + " " + backups.last().get().damage()).strip());
+        : row.setState("OK").setMessage(remarksOn(backups.last().get()));
+  }
+
+  private String remarksOn(BackupsImage.Completed last) {
+    return Stream.of(omission, last.damage(), exposureOf(last))
+        .filter(remark -> !remark.isEmpty())
+        .map(remark -> remark.replaceFirst("\\.$", ""))
+        .collect(Collectors.joining("; "));
+  }
+
+  private static String exposureOf(BackupsImage.Completed last) {
+    return last.holder().isEmpty()
+        ? ""
+        : "backup_target is inside the home directory of %s, so the backups would be lost with it"
+            .formatted(last.holder());
   }
 
   List<Finding> findings() {
@@ -264,6 +284,9 @@ public final class ScheduledBackups implements AutoCloseable {
             new Finding(
                 ProblemCode.BACKUP_DAMAGED,
                 backups.last().map(BackupsImage.Completed::damage).orElse("")),
+            new Finding(
+                ProblemCode.BACKUP_IN_HOME,
+                backups.last().map(ScheduledBackups::exposureOf).orElse("")),
             new Finding(
                 ProblemCode.BACKUP_OVERDUE,
                 overdue

@@ -156,8 +156,8 @@ final class RecordPayload {
       return SavedViewPayload.type(views);
     } else if (record instanceof MetadataRecord.OfBalance balance) {
       return BalancePayload.type(balance);
-    } else if (record instanceof MetadataRecord.BackupsSet) {
-      return BackupsPayload.BACKUPS_SET;
+    } else if (record instanceof MetadataRecord.BackupsSet set) {
+      return BackupsPayload.type(set.backups());
     }
     throw new IllegalStateException("no type number for " + record.getClass().getName());
   }
@@ -379,7 +379,8 @@ final class RecordPayload {
               in.readLong(),
               in.readLong(),
               in.readLong());
-      case BackupsPayload.BACKUPS_SET -> new MetadataRecord.BackupsSet(BackupsPayload.read(in));
+      case BackupsPayload.BACKUPS_SET, BackupsPayload.BACKUPS_WITH_COST_SET ->
+          new MetadataRecord.BackupsSet(BackupsPayload.read(type, in));
       default -> {
         MetadataRecord record = MembershipPayload.readOrNull(in, type);
         record = record == null ? PendingDropPayload.readOrNull(in, type) : record;

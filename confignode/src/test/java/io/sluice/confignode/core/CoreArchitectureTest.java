@@ -31,6 +31,7 @@ class CoreArchitectureTest {
         .onlyDependOnClassesThat(
             resideInAnyPackage(
                     "io.sluice.confignode.core..",
+                    "io.sluice.common.backup.cost",
                     "io.sluice.common.collect",
                     "io.sluice.common.continuous",
                     "io.sluice.common.status..",

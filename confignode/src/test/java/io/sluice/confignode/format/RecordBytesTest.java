@@ -3,6 +3,8 @@ package io.sluice.confignode.format;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.common.backup.cost.BackupCost;
+import io.sluice.common.backup.cost.BackupUsage;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.continuous.LogPosition;
 import io.sluice.common.continuous.QueryProgress;
@@ -187,7 +189,9 @@ class RecordBytesTest {
                   Optional.of(ID),
                   1,
                   3,
-                  Optional.of(new BackupsImage.Completed(2, 1, 4, 5, ID, 6, 7, "damage")),
+                  Optional.of(
+                      new BackupsImage.Completed(
+                          2, 1, 4, 5, ID, 6, 7, "damage", BackupCost.NONE, "")),
                   "failure")));
 
   /** What is kept of a password; the bytes are made up. */
@@ -1033,6 +1037,19 @@ class RecordBytesTest {
     assertThat(hex(new Proposal(ID, 5, 33, BACKUPS).toBytes())).isEqualTo(golden("backups-v1.hex"));
     ClusterImage image = ClusterImage.EMPTY.replay(RECORDS).replay(BACKUPS);
     assertThat(SnapshotBytes.read(SnapshotBytes.of(image), "snapshot")).isEqualTo(image);
+  }
+
+  @Test
+  void theCostOfABackupIsTheGoldenBytes() throws IOException {
+    var cost = new BackupCost(new BackupUsage(8, 9, 10, 11), new BackupUsage(12, 13, 14, 15), 16);
+    var last = new BackupsImage.Completed(2, 1, 4, 5, ID, 6, 7, "", cost, "DataNode 1");
+    var set =
+        new MetadataRecord.BackupsSet(
+            new BackupsImage(Optional.empty(), 1, 3, Optional.of(last), "failure"));
+    var proposal = new Proposal(ID, 6, 33, List.of(set));
+    assertThat(hex(proposal.toBytes())).isEqualTo(golden("backup-cost-v1.hex"));
+    assertThat(Proposal.fromBytes(ByteBuffer.wrap(proposal.toBytes()), "entry"))
+        .isEqualTo(proposal);
   }
 
   @Test

@@ -43,6 +43,9 @@ class ScheduledClusterBackupIT {
       awaitStatus(sql, "Message", "sluice backup --init");
       first.maintain("backup", "--init");
       awaitStatus(sql, "State", "OK");
+      assertThat(Long.parseLong(sql.table("SHOW BACKUP").only("MonthRequests")))
+          .isGreaterThan(10)
+          .isEqualTo(Long.parseLong(sql.table("SHOW BACKUP").only("Requests")));
 
       sql.run("INSERT INTO root.a.d(time, v) VALUES (2, 2)");
       second.kill9();
@@ -76,6 +79,12 @@ class ScheduledClusterBackupIT {
       }
       sql.run("START BACKUP");
       awaitStatus(sql, "Message", "are corrupt, so the edges keep their points");
+
+      Path inHome = first.home().resolve("acme");
+      sql.run("SET CONFIGURATION 'backup_target'='" + inHome + "'");
+      first.maintain("backup", "--init");
+      awaitStatus(sql, "Message", "inside the home directory");
+      await().until(() -> sql.table("SHOW PROBLEMS").toString().contains("BACKUP_IN_HOME"));
 
       sql.run("SET CONFIGURATION 'backup_target'='' ON 0");
       awaitStatus(sql, "Message", "not on the leading ConfigNode");

@@ -63,7 +63,7 @@ public final class Backup {
   public static void run(NodeHome home, Path directory, int keep, WallClock clock, PrintStream out)
       throws IOException {
     new UnfinishedCommand(home.directory()).requireNone();
-    NodeCopy.requireOutside(directory, home.settings(), home.conf());
+    TargetPlace.requireOutside(directory, home.settings(), home.conf());
     try (BackupDirectory target = BackupDirectory.forWriting(directory, home.clusterId())) {
       try {
         if (new Backup(home, BackupPart.HOME, Set.of(), target, clock, out).copyUntilConsistent()) {
@@ -72,6 +72,9 @@ public final class Backup {
       } finally {
         target.deleteUnusedChunks();
       }
+    }
+    if (TargetPlace.isInHome(directory, home.settings())) {
+      out.println(TargetPlace.WARNING + " Copy them to another machine.");
     }
   }
 

@@ -16,7 +16,6 @@ import io.sluice.maintenance.store.StoredFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -61,21 +60,7 @@ final class NodeCopy {
     this.copier = copier;
   }
 
-  /** Rejects a backup directory that would be copied into itself. */
-  static void requireOutside(Path directory, Settings settings, Path conf) throws IOException {
-    List<Path> sources = new ArrayList<>(dataDirectories(settings));
-    sources.add(conf);
-    sources.add(settings.folder(Parameters.DN_FUNCTION_DIR));
-    for (Path source : sources) {
-      if (directory.startsWith(source)) {
-        throw new IOException(
-            "%s is inside the node's directory %s. Choose another one."
-                .formatted(directory, source));
-      }
-    }
-  }
-
-  private static List<Path> dataDirectories(Settings settings) {
+  static List<Path> dataDirectories(Settings settings) {
     return DATA_DIRECTORIES.stream()
         .flatMap(parameter -> settings.folders(parameter).stream())
         .toList();

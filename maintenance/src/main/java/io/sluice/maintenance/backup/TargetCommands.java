@@ -1,6 +1,7 @@
 package io.sluice.maintenance.backup;
 
 import io.sluice.common.backup.BackupReport;
+import io.sluice.common.backup.cost.BackupUsage;
 import io.sluice.common.config.BackupParameters;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Rehearsal;
@@ -35,6 +36,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -60,6 +62,7 @@ public record TargetCommands(Settings settings, Path conf, PrintStream out) {
         giveToNodeUser(directory.root());
       }
       out.println(store + " is ready for backups.");
+      warnIf(isInHome(store));
     }
   }
 
@@ -126,6 +129,18 @@ public record TargetCommands(Settings settings, Path conf, PrintStream out) {
     }
   }
 
+  /** {@code backup --rescan}. */
+  public void rescan(NodeHome home) throws IOException {
+    BackupCatalog.Owner owner = ownerOf(home, requireMetadata(home));
+    try (ObjectStore store = openStore()) {
+      Ownership.requireListing(new Repository(store, BackupKey.read(keyFile())), owner);
+      out.println(
+          "The next backup lists all objects in "
+              + store
+              + ", and replaces those that are missing.");
+    }
+  }
+
   private ClusterImage requireMetadata(NodeHome home) throws IOException {
     return metadata(home)
         .orElseThrow(() -> new IOException("Run this command in the home of a ConfigNode."));
@@ -152,8 +167,31 @@ public record TargetCommands(Settings settings, Path conf, PrintStream out) {
             home,
             new BackupJob(ownerOf(home, image).history().toString(), 0, BackupPart.HOME),
             out);
+    BackupUsage month = report.cost().month();
+    out.printf(
+        Locale.ROOT,
+        "It made %,d requests and downloaded %,d bytes. This month: %,d requests, %,d bytes uploaded and %,d downloaded.%n",
+        report.cost().own().requests(),
+        report.cost().own().downloadedBytes(),
+        month.requests(),
+        month.uploadedBytes(),
+        month.downloadedBytes());
     if (!report.damage().isEmpty()) {
       out.println("WARNING: " + report.damage() + ".");
+    }
+    warnIf(report.targetInHome());
+  }
+
+  private boolean isInHome(ObjectStore store) {
+    return store instanceof DirectoryStore directory
+        && TargetPlace.isInHome(directory.root(), settings);
+  }
+
+  private void warnIf(boolean inHome) {
+    if (inHome) {
+      out.println(
+          TargetPlace.WARNING
+              + " Set backup_target to s3://BUCKET/PREFIX, or to a directory on another machine.");
     }
   }
 
@@ -177,7 +215,8 @@ public record TargetCommands(Settings settings, Path conf, PrintStream out) {
             settings.get(BackupParameters.KEEP),
             new RegularCheck(
                 settings.get(BackupParameters.INTERVAL),
-                settings.get(BackupParameters.CHECK_INTERVAL)),
+                settings.get(BackupParameters.CHECK_INTERVAL),
+                settings.get(BackupParameters.CHECK_BUDGET)),
             local.resolve("backup-cache"),
             home.configNode().isPresent() ? Optional.of(descent()) : Optional.empty());
     try (ObjectStore store = openStore();
@@ -186,14 +225,15 @@ public record TargetCommands(Settings settings, Path conf, PrintStream out) {
         out.println("Waiting for another backup of this node.");
         lock.lock();
       }
-      try (var run =
+      var run =
           new RepositoryRun(
-              new Repository(store, BackupKey.read(keyFile())), terms, WallClock.SYSTEM.nowMs())) {
-        Set<Integer> omitted = job.isSetOmitted() ? job.getOmitted() : Set.of();
-        var backup = new Backup(home, job.getPart(), omitted, run, WallClock.SYSTEM, messages);
+              new Repository(store, BackupKey.read(keyFile())), terms, WallClock.SYSTEM.nowMs());
+      Set<Integer> omitted = job.isSetOmitted() ? job.getOmitted() : Set.of();
+      var backup = new Backup(home, job.getPart(), omitted, run, WallClock.SYSTEM, messages);
+      try (run) {
         backup.copyUntilConsistent();
-        return run.report(backup.corruptFiles());
       }
+      return run.report(backup.corruptFiles(), isInHome(store));
     }
   }
 
@@ -232,7 +272,7 @@ public record TargetCommands(Settings settings, Path conf, PrintStream out) {
     }
     ObjectStore store = ObjectStore.open(requireTarget(), settings.home());
     if (store instanceof DirectoryStore directory) {
-      NodeCopy.requireOutside(directory.root(), settings, conf);
+      TargetPlace.requireOutside(directory.root(), settings, conf);
       if (keyFile().startsWith(directory.root())) {
         throw new IOException("backup_key_file must not be inside backup_target.");
       }

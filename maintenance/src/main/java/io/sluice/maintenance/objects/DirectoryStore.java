@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -33,22 +34,33 @@ public record DirectoryStore(Path root) implements ObjectStore {
   private static final int RESERVE_BYTES = 64 << 10;
 
   @Override
-  public Optional<String> listPage(Optional<String> page, ObjLongConsumer<String> visitor)
-      throws IOException {
+  public Optional<String> listPage(
+      String prefix, Optional<String> page, ObjLongConsumer<String> visitor) throws IOException {
     requireRoot();
-    list(root, visitor);
+    list(root, prefix, visitor);
     return Optional.empty();
   }
 
-  private void list(Path directory, ObjLongConsumer<String> visitor) throws IOException {
+  private void list(Path directory, String prefix, ObjLongConsumer<String> visitor)
+      throws IOException {
     try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory, "[!.]*")) {
       for (Path entry : entries) {
-        if (!Files.isDirectory(entry)) {
-          visitor.accept(root.relativize(entry).toString(), entry.toFile().length());
-        } else if (!entry.endsWith("lost+found")) {
-          list(entry, visitor);
+        String name = root.relativize(entry).toString();
+        boolean selected = name.startsWith(prefix);
+        if (!selected && !prefix.startsWith(name + "/")) {
+          continue;
+        }
+        if (Files.isDirectory(entry)) {
+          if (!entry.endsWith("lost+found")) {
+            list(entry, prefix, visitor);
+          }
+        } else if (selected) {
+          visitor.accept(name, entry.toFile().length());
         }
       }
+    } catch (DirectoryIteratorException e) {
+      throw new StoreUnavailableException(
+          "Cannot list " + directory + ": " + FileTrouble.textOf(e.getCause()) + ".", false, e);
     }
   }
 

@@ -3,8 +3,10 @@ package io.sluice.maintenance.objects;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.Set;
 import java.util.function.ObjLongConsumer;
 
 /**
@@ -44,12 +46,16 @@ public interface ObjectStore extends Closeable {
         .open(parts[2], parts[3]);
   }
 
-  /** Reports the name and the length of every object. */
-  default void list(ObjLongConsumer<String> visitor) throws IOException {
-    Optional<String> next = Optional.empty();
-    do {
-      next = listPage(next, visitor);
-    } while (next.isPresent());
+  /** Reports the name and the length of every object whose name begins with a prefix. */
+  default void list(String prefix, ObjLongConsumer<String> visitor) throws IOException {
+    Set<String> tokens = new HashSet<>();
+    Optional<String> next = listPage(prefix, Optional.empty(), visitor);
+    while (next.isPresent()) {
+      if (!tokens.add(next.get())) {
+        throw new IOException("Cannot list " + this + ": the store repeats a part of the listing.");
+      }
+      next = listPage(prefix, next, visitor);
+    }
   }
 
   /**
@@ -59,7 +65,7 @@ public interface ObjectStore extends Closeable {
    * @param page empty for the first part
    * @return the token of the next part, if there is one
    */
-  Optional<String> listPage(Optional<String> page, ObjLongConsumer<String> visitor)
+  Optional<String> listPage(String prefix, Optional<String> page, ObjLongConsumer<String> visitor)
       throws IOException;
 
   /** Returns the content of an object, or nothing if it does not exist. */

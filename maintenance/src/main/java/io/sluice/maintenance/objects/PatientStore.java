@@ -78,13 +78,14 @@ public final class PatientStore implements ObjectStore {
   }
 
   @Override
-  public Optional<String> listPage(Optional<String> page, ObjLongConsumer<String> visitor)
-      throws IOException {
+  public Optional<String> listPage(
+      String prefix, Optional<String> page, ObjLongConsumer<String> visitor) throws IOException {
     var outage = new Outage();
     while (true) {
       try {
         Optional<String> next =
             store.listPage(
+                prefix,
                 page,
                 (name, bytes) -> {
                   considerAsProbe(new Listed(name, bytes));
@@ -178,7 +179,7 @@ public final class PatientStore implements ObjectStore {
   private Optional<IOException> probeListing() {
     var found = new AtomicBoolean();
     try {
-      store.listPage(Optional.empty(), (name, bytes) -> found.set(true));
+      store.listPage("", Optional.empty(), (name, bytes) -> found.set(true));
     } catch (IOException e) {
       return Optional.of(e);
     }

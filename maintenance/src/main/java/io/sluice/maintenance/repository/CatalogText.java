@@ -1,11 +1,13 @@
 package io.sluice.maintenance.repository;
 
+import io.sluice.common.backup.cost.BackupUsage;
 import io.sluice.maintenance.repository.core.BackupCatalog;
 import io.sluice.maintenance.repository.core.ObjectName;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,6 +39,10 @@ final class CatalogText {
         .ifPresent(pending -> lines.add("pending " + pending.index() + " " + pending.attempt()));
     lines.add("checked " + catalog.check().last() + " " + catalog.check().atMs());
     catalog.check().damaged().forEach(name -> lines.add("damaged " + name));
+    lines.add("used " + catalog.check().monthMs() + " " + catalog.check().used().text());
+    catalog
+        .listing()
+        .ifPresent(listing -> lines.add("listing " + listing.base() + " " + listing.changes()));
     return String.join("\n", lines).getBytes(StandardCharsets.US_ASCII);
   }
 
@@ -47,6 +53,7 @@ final class CatalogText {
     }
     String[] run = select(lines, "run").findFirst().orElseThrow();
     String[] checked = select(lines, "checked").findFirst().orElseThrow();
+    Optional<String[]> used = select(lines, "used").findFirst();
     return new BackupCatalog(
         select(lines, "owner")
             .findFirst()
@@ -68,7 +75,15 @@ final class CatalogText {
         new BackupCatalog.Check(
             Long.parseLong(checked[2]),
             name(checked),
-            select(lines, "damaged").map(CatalogText::name).collect(Collectors.toSet())));
+            select(lines, "damaged").map(CatalogText::name).collect(Collectors.toSet()),
+            used.map(fields -> Long.parseLong(fields[1])).orElse(0L),
+            used.map(fields -> BackupUsage.parse(fields, 2)).orElse(BackupUsage.NONE)),
+        select(lines, "listing")
+            .findFirst()
+            .map(
+                fields ->
+                    new BackupCatalog.Listing(
+                        name(fields), ObjectName.parse(fields[2]).orElseThrow())));
   }
 
   private static Stream<String[]> select(List<String> lines, String keyword) {

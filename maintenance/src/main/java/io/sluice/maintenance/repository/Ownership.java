@@ -53,6 +53,15 @@ public final class Ownership {
     return pinned.stream().map(BackupCatalog.Entry::number).toList();
   }
 
+  /** Makes the next run list all objects, as it does after any run that has recorded none. */
+  public static void requireListing(Repository repository, BackupCatalog.Owner owner)
+      throws IOException {
+    var stored = new StoredCatalog(repository);
+    BackupCatalog catalog = stored.require();
+    require(repository, catalog, owner, Optional.empty());
+    stored.replace(catalog.claimedBy(owner));
+  }
+
   static void require(
       Repository repository,
       BackupCatalog catalog,

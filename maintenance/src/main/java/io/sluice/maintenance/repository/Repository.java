@@ -1,6 +1,7 @@
 package io.sluice.maintenance.repository;
 
 import io.sluice.maintenance.objects.ObjectStore;
+import io.sluice.maintenance.repository.core.BackupCatalog;
 import io.sluice.maintenance.repository.core.Inventory;
 import io.sluice.maintenance.repository.core.ObjectName;
 import io.sluice.maintenance.store.BackupIndex;
@@ -22,20 +23,43 @@ import org.slf4j.LoggerFactory;
 public record Repository(ObjectStore store, BackupKey key) {
   private static final Logger LOG = LoggerFactory.getLogger(Repository.class);
 
-  /** Lists the objects. One that does not have the length in its name is damaged. */
-  Inventory list() throws IOException {
+  /**
+   * Lists all objects.
+   *
+   * @param backups were complete before this call
+   * @throws IOException also if the listing lacks the latest index, although that exists. The
+   *     indexes come last, so this detects a listing that ends early without saying so.
+   */
+  Inventory listAll(List<BackupCatalog.Entry> backups) throws IOException {
+    Inventory all = list(List.of(""));
+    if (!backups.isEmpty()) {
+      ObjectName latest = backups.get(backups.size() - 1).index();
+      if (all.find(latest).isEmpty() && store.get(latest.toString()).isPresent()) {
+        throw new IOException(
+            "Cannot list %s: the listing is incomplete, because it lacks %s, which exists."
+                .formatted(store, latest));
+      }
+    }
+    return all;
+  }
+
+  /** Lists the objects with some prefixes. One that lacks the length in its name is damaged. */
+  Inventory list(List<String> prefixes) throws IOException {
     List<ObjectName> names = new ArrayList<>();
     Set<ObjectName> damaged = new HashSet<>();
-    store.list(
-        (text, bytes) ->
-            ObjectName.parse(text)
-                .ifPresent(
-                    name -> {
-                      names.add(name);
-                      if (bytes != name.bytes()) {
-                        damaged.add(name);
-                      }
-                    }));
+    for (String prefix : prefixes) {
+      store.list(
+          prefix,
+          (text, bytes) ->
+              ObjectName.parse(text)
+                  .ifPresent(
+                      name -> {
+                        names.add(name);
+                        if (bytes != name.bytes()) {
+                          damaged.add(name);
+                        }
+                      }));
+    }
     return new Inventory(names, damaged);
   }
 
@@ -52,7 +76,7 @@ public record Repository(ObjectStore store, BackupKey key) {
   }
 
   /** Returns the content of an index from either of its copies. */
-  private Optional<byte[]> readEither(ObjectName index) throws IOException {
+  Optional<byte[]> readEither(ObjectName index) throws IOException {
     try {
       Optional<byte[]> first = read(index);
       return first.isPresent() ? first : readOtherCopy(index);
@@ -73,7 +97,11 @@ public record Repository(ObjectStore store, BackupKey key) {
 
   /** Returns an index, or nothing if both copies are missing or damaged. */
   Optional<BackupIndex> readIndex(ObjectName name) throws IOException {
-    Optional<byte[]> content = readEither(name);
+    return parse(name, readEither(name));
+  }
+
+  /** Interprets the content of an index. */
+  Optional<BackupIndex> parse(ObjectName name, Optional<byte[]> content) throws IOException {
     return content.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -82,17 +110,20 @@ public record Repository(ObjectStore store, BackupKey key) {
                 placeOf(name.toString())));
   }
 
-  /** Stores an index, twice unless it is pending, and returns the names of the objects. */
-  List<ObjectName> writeIndex(BackupIndex index, int number, long run) throws IOException {
+  /** Returns the content of the object for an index. */
+  static byte[] contentOf(BackupIndex index) throws IOException {
     var content = new ByteArrayOutputStream();
     try (var out = new DeflaterOutputStream(content)) {
       index.writeTo(out);
     }
+    return content.toByteArray();
+  }
+
+  /** Stores an object among the indexes, twice if it is of a backup, and returns the names. */
+  List<ObjectName> writeIndex(byte[] content, int number, long run) throws IOException {
     var stem = new ObjectName(ObjectName.Kind.INDEX, number, new SecureRandom().nextLong(), 0, 0);
-    ObjectName first = write(stem, run, content.toByteArray());
-    return number == 0
-        ? List.of(first)
-        : List.of(first, write(stem.otherCopy(), run, content.toByteArray()));
+    ObjectName first = write(stem, run, content);
+    return number == 0 ? List.of(first) : List.of(first, write(stem.otherCopy(), run, content));
   }
 
   /** Names an object for the operator. */

@@ -11,7 +11,10 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.zip.Deflater;
@@ -32,6 +35,8 @@ final class RepositoryChunks extends ChunkStore implements AutoCloseable {
 
   /** Has the incomplete name of a chunk while its upload is under way. */
   private final Map<Chunk, ObjectName> written = new ConcurrentHashMap<>();
+
+  private final Set<ObjectName> unreadable = ConcurrentHashMap.newKeySet();
 
   RepositoryChunks(
       Repository repository, Inventory inventory, long run, Predicate<ObjectName> reusable) {
@@ -76,6 +81,17 @@ final class RepositoryChunks extends ChunkStore implements AutoCloseable {
     return written.values();
   }
 
+  /** Waits for the uploads, and returns the objects of those that have succeeded. */
+  List<ObjectName> stop() {
+    uploads.close();
+    return written.values().stream().filter(name -> name.bytes() > 0).toList();
+  }
+
+  /** Returns the objects that were missing or altered when they were read. */
+  Set<ObjectName> unreadable() {
+    return unreadable;
+  }
+
   @Override
   public long writtenBytes(BackupIndex index) {
     return written.values().stream().mapToLong(ObjectName::bytes).sum();
@@ -85,15 +101,13 @@ final class RepositoryChunks extends ChunkStore implements AutoCloseable {
   @Override
   public byte[] read(Chunk chunk, String name) throws IOException {
     ObjectName object = locate(chunk, name);
-    byte[] content =
-        repository
-            .read(object)
-            .orElseThrow(
-                () ->
-                    DamagedBackupException.ofChunk(
-                        repository.placeOf(object.toString()),
-                        name,
-                        "was altered or removed, or is unreadable"));
+    Optional<byte[]> found = repository.read(object);
+    if (found.isEmpty()) {
+      unreadable.add(object);
+      throw DamagedBackupException.ofChunk(
+          repository.placeOf(object.toString()), name, "was altered or removed, or is unreadable");
+    }
+    byte[] content = found.get();
     if (content.length == chunk.lengthBytes()) {
       return content;
     }

@@ -27,12 +27,13 @@ public final class RepositoryReader implements BackupSource {
   /** Opens a repository that has a complete backup. Closing the reader closes the store. */
   public RepositoryReader(Repository repository) throws IOException {
     this.repository = repository;
-    backupsIn(repository).forEach(backup -> indexes.put(backup.number(), backup.index()));
+    List<BackupCatalog.Entry> backups = backupsIn(repository);
+    backups.forEach(backup -> indexes.put(backup.number(), backup.index()));
     if (indexes.isEmpty()) {
       throw new IOException(
           repository.store() + " has no complete backup yet. SHOW BACKUP reports why.");
     }
-    this.chunks = new RepositoryChunks(repository, repository.list(), 0, name -> false);
+    this.chunks = new RepositoryChunks(repository, repository.listAll(backups), 0, name -> false);
   }
 
   /** Returns the complete backups. It lists the objects only if the catalog is damaged. */

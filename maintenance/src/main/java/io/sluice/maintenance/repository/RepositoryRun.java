@@ -1,9 +1,12 @@
 package io.sluice.maintenance.repository;
 
 import io.sluice.common.backup.BackupReport;
+import io.sluice.common.backup.cost.BackupCost;
+import io.sluice.common.backup.cost.BackupUsage;
 import io.sluice.common.config.BackupRetention;
 import io.sluice.common.file.FileTrouble;
 import io.sluice.confignode.raft.Descent;
+import io.sluice.maintenance.objects.MeteredStore;
 import io.sluice.maintenance.repository.core.BackupCatalog;
 import io.sluice.maintenance.repository.core.Inventory;
 import io.sluice.maintenance.repository.core.ObjectName;
@@ -17,26 +20,39 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One run: it claims a repository, checks a share of it, and adds the copy of a node. If that
- * completes a backup, it deletes the garbage.
+ * completes a backup, it deletes the garbage. In the end, it records the objects and its usage.
  */
 public final class RepositoryRun implements BackupTarget, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(RepositoryRun.class);
+  private static final BackupUsage LAST_COMMIT = new BackupUsage(1, 0, 0, 0);
+
+  private final MeteredStore meter;
   private final Repository repository;
   private final Terms terms;
   private final StoredCatalog stored;
+  private final LocalCache cache;
   private final References references;
+  private final RecordedListing listing;
   private final RepositoryChunks chunks;
-  private final Optional<BackupIndex> latest;
-  private final Optional<BackupIndex> unfinished;
+  private final RunIndexes indexes;
   private final List<String> damage = new ArrayList<>();
+  private final long checkedBytes;
   private BackupCatalog catalog;
-  private Inventory inventory;
+
+  /** Marks only the damage that a listing shows. */
+  private Inventory listed;
+
   private int number;
   private long sizeBytes;
   private long uploadedBytes;
@@ -59,11 +75,14 @@ public final class RepositoryRun implements BackupTarget, AutoCloseable {
       Optional<Descent> descent) {}
 
   /** Claims the repository. Any run that is still under way can then no longer commit. */
-  public RepositoryRun(Repository repository, Terms terms, long nowMs) throws IOException {
-    this.repository = repository;
+  public RepositoryRun(Repository target, Terms terms, long nowMs) throws IOException {
     this.terms = terms;
+    meter = new MeteredStore(target.store());
+    repository = new Repository(meter, target.key());
     stored = new StoredCatalog(repository);
-    references = new References(repository, terms.cache());
+    cache = new LocalCache(target.key(), terms.cache());
+    references = new References(repository, cache);
+    listing = new RecordedListing(repository, cache);
     BackupCatalog found = stored.require();
     Ownership.require(
         repository,
@@ -73,16 +92,14 @@ public final class RepositoryRun implements BackupTarget, AutoCloseable {
             ? terms.descent().get().read().map(own -> Math.max(own, terms.peersDescentMs()))
             : Optional.empty());
     commit(found.claimedBy(terms.owner()).retaining(terms.retention()));
-    inventory = repository.list();
+    listed = listing.load(found, terms.check().fractionPerRun());
     if (!catalog.backups().equals(found.backups())) {
       // The operator may have shortened the retention because the store is full.
       deleteGarbage();
-      inventory = repository.list();
     }
-    commit(catalog.with(terms.check().run(repository, inventory, catalog.check(), nowMs)));
-    inventory = inventory.with(List.of(), catalog.check().damaged());
-    latest = readLast(catalog.backups().stream().map(BackupCatalog.Entry::index).toList());
-    unfinished = readLast(catalog.pending().map(BackupCatalog.Pending::index).stream().toList());
+    checkedBytes = check(nowMs);
+    Inventory inventory = inventory();
+    indexes = new RunIndexes(repository, cache, catalog, inventory);
     long[] referenced =
         earlier().stream().map(references::of).reduce(References::union).orElse(new long[0]);
     long lost = countLost(referenced);
@@ -97,20 +114,27 @@ public final class RepositoryRun implements BackupTarget, AutoCloseable {
             name -> inventory.isReusable(name, catalog, References.among(referenced)));
   }
 
+  /** Verifies the share of this run, and returns its size. */
+  private long check(long nowMs) throws IOException {
+    RegularCheck.Share share = terms.check().choose(listed, catalog.check(), nowMs);
+    commit(catalog.with(share.charged()));
+    BackupCatalog.Check after = RegularCheck.verify(repository, share, nowMs);
+    // The store has probably lost more than this share reveals.
+    if (!share.charged().damaged().containsAll(after.damaged())) {
+      listed = repository.listAll(catalog.backups());
+    }
+    catalog = catalog.with(after);
+    return share.bytes();
+  }
+
+  /** Returns the objects with all damage that is known. */
+  private Inventory inventory() {
+    return listed.with(List.of(), catalog.check().damaged());
+  }
+
   private void noteLoss(long objects) {
     damage.add(
         "%d of the objects in %s were missing or altered".formatted(objects, repository.store()));
-  }
-
-  /** Falls back to an older index, because everything would otherwise be uploaded again. */
-  private Optional<BackupIndex> readLast(List<ObjectName> indexes) throws IOException {
-    Optional<BackupIndex> found = Optional.empty();
-    for (int i = indexes.size() - 1; i >= 0 && found.isEmpty(); i--) {
-      if (inventory.hasIndex(indexes.get(i))) {
-        found = repository.readIndex(indexes.get(i));
-      }
-    }
-    return found;
   }
 
   private void commit(BackupCatalog next) throws IOException {
@@ -128,14 +152,14 @@ public final class RepositoryRun implements BackupTarget, AutoCloseable {
     return catalog
         .pending()
         .filter(copies -> copies.attempt() == terms.attempt())
-        .flatMap(copies -> unfinished)
+        .flatMap(copies -> indexes.pending())
         .map(BackupIndex::nodes)
         .orElse(List.of());
   }
 
   @Override
   public List<BackupIndex> earlier() {
-    return Stream.concat(unfinished.stream(), latest.stream()).toList();
+    return indexes.earlier();
   }
 
   @Override
@@ -175,7 +199,7 @@ public final class RepositoryRun implements BackupTarget, AutoCloseable {
   }
 
   private ObjectName writeIndex(BackupIndex index, int backup) throws IOException {
-    List<ObjectName> names = repository.writeIndex(index, backup, catalog.run());
+    List<ObjectName> names = indexes.write(index, backup, catalog.run());
     note(names);
     if (terms.descent().isPresent()) {
       terms.descent().get().advanceTo(index.startedAtMs());
@@ -184,16 +208,17 @@ public final class RepositoryRun implements BackupTarget, AutoCloseable {
   }
 
   private void note(Collection<ObjectName> uploaded) {
-    inventory = inventory.with(uploaded, Set.of());
+    listed = listed.with(uploaded, Set.of());
     uploadedBytes += uploaded.stream().mapToLong(ObjectName::bytes).sum();
   }
 
   private long countLost(long[] ids) {
+    Inventory inventory = inventory();
     return Arrays.stream(ids).filter(id -> !inventory.hasChunk(id)).distinct().count();
   }
 
   private void repairEarlierBackups() throws IOException {
-    var repair = new BackupRepair(repository, references, catalog, inventory);
+    var repair = new BackupRepair(repository, references, catalog, inventory());
     List<Integer> damaged = repair.run();
     note(repair.uploaded());
     if (damage.isEmpty() && repair.replacedObjects() > 0) {
@@ -218,23 +243,57 @@ public final class RepositoryRun implements BackupTarget, AutoCloseable {
       }
       referenced = References.union(referenced, ids.get());
     }
-    references.retain(catalog.indexes());
+    Set<ObjectName> garbage =
+        new HashSet<>(inventory().garbage(catalog, References.among(referenced)));
     try (var deletions = new Transfers()) {
-      for (ObjectName name : inventory.garbage(catalog, References.among(referenced))) {
+      for (ObjectName name : garbage) {
         deletions.start(() -> repository.store().delete(name.toString()));
       }
       deletions.await();
     }
+    listed = listed.only(name -> !garbage.contains(name));
   }
 
-  /** Returns the result, after the copy has been added. */
-  public BackupReport report(long corruptFiles) {
+  /** Returns the result, after the run has been closed. */
+  public BackupReport report(long corruptFiles, boolean targetInHome) {
+    var cost =
+        new BackupCost(
+            meter.usage().plus(new BackupUsage(0, 0, 0, checkedBytes)),
+            catalog.check().used(),
+            terms.check().daysFor(listed));
     return new BackupReport(
-        number, sizeBytes, uploadedBytes, corruptFiles, String.join("; ", damage));
+        number,
+        sizeBytes,
+        uploadedBytes,
+        corruptFiles,
+        cost,
+        targetInHome,
+        String.join("; ", damage));
   }
 
+  /** Records the state, also after a failure. If that fails, the next run lists all objects. */
   @Override
   public void close() {
-    chunks.close();
+    listed = listed.with(chunks.stop(), Set.of());
+    Set<ObjectName> damaged =
+        Stream.concat(catalog.check().damaged().stream(), chunks.unreadable().stream())
+            .filter(listed::isIntact)
+            .collect(Collectors.toSet());
+    catalog = catalog.with(catalog.check().withDamaged(damaged));
+    try {
+      cache.retain(catalog);
+    } catch (IOException e) {
+      LOG.warn("Cannot clean up {}: {}", terms.cache(), FileTrouble.textOf(e));
+    }
+    try {
+      catalog = catalog.withListing(listing.save(listed, catalog));
+    } catch (IOException e) {
+      LOG.debug("Cannot record the objects", e);
+    }
+    try {
+      commit(catalog.with(catalog.check().plus(meter.usage()).plus(LAST_COMMIT)));
+    } catch (IOException e) {
+      LOG.debug("Cannot record the end of the run", e);
+    }
   }
 }

@@ -22,7 +22,7 @@ public final class RepositorySetup {
    */
   public static boolean run(ObjectStore store, Path keyFile) throws IOException {
     Set<String> entries = new HashSet<>();
-    store.list((name, bytes) -> entries.add(name.split("/", 2)[0]));
+    store.list("", (name, bytes) -> entries.add(name.split("/", 2)[0]));
     entries.remove(PROBE);
     if (entries.contains(StoredCatalog.NAME) || entries.contains("indexes")) {
       new StoredCatalog(new Repository(store, BackupKey.read(keyFile))).require();

@@ -53,7 +53,7 @@ final class StoredCatalog {
    * @throws IOException if the store has no repository, or the key is wrong
    */
   BackupCatalog rebuilt() throws IOException {
-    List<ObjectName> objects = repository.list().objects();
+    List<ObjectName> objects = repository.list(List.of("")).objects();
     if (objects.isEmpty() && stored.isEmpty()) {
       throw new IOException(
           repository.store()
@@ -92,7 +92,8 @@ final class StoredCatalog {
         run,
         List.copyOf(backups.values()),
         Optional.empty(),
-        BackupCatalog.EMPTY.check());
+        BackupCatalog.EMPTY.check(),
+        Optional.empty());
   }
 
   /**

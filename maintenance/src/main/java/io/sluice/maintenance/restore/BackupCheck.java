@@ -66,13 +66,13 @@ public final class BackupCheck {
     }
     if (!damaged.isEmpty()) {
       throw new IOException(
-          "The backups %s are damaged. restore --accept-damage restores the rest, and lists all that is lost. If the nodes still run, delete the damaged objects and make a new backup."
+          "The backups %s are damaged. restore --accept-damage restores the rest, and lists all that is lost. If the nodes still run, delete the damaged objects, run sluice backup --rescan if they are in backup_target, and make a new backup."
               .formatted(damaged));
     } else if (!unread.isEmpty()) {
       throw new IOException("The backups " + unread + " could not be checked.");
     } else if (!weakened.isEmpty()) {
       throw new IOException(
-          "The backups %s have damaged objects, but can be restored completely. If the nodes still run, delete these objects and make a new backup."
+          "The backups %s have damaged objects, but can be restored completely. If the nodes still run, delete these objects, run sluice backup --rescan if they are in backup_target, and make a new backup."
               .formatted(weakened));
     }
   }

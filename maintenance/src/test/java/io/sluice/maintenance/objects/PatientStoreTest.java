@@ -88,7 +88,7 @@ class PatientStoreTest {
 
   private List<String> list() throws IOException {
     List<String> names = new ArrayList<>();
-    store.list((name, bytes) -> names.add(name));
+    store.list("", (name, bytes) -> names.add(name));
     return names;
   }
 
@@ -102,8 +102,8 @@ class PatientStoreTest {
     }
 
     @Override
-    public Optional<String> listPage(Optional<String> page, ObjLongConsumer<String> visitor)
-        throws IOException {
+    public Optional<String> listPage(
+        String prefix, Optional<String> page, ObjLongConsumer<String> visitor) throws IOException {
       request("page");
       if (nowMs < emptyUntilMs) {
         return Optional.empty();

@@ -21,12 +21,24 @@ final class MemoryStore implements ObjectStore {
   /** Whether each conditional write is repeated, so that its answer is a failed condition. */
   boolean repeatsRequests;
 
+  /** Listings silently end before this name. */
+  String listsBelow = "~";
+
+  /** How many objects have been listed. */
+  int listed;
+
   boolean ignoresConditions;
   final Set<String> unreadable = new HashSet<>();
 
   @Override
-  public Optional<String> listPage(Optional<String> page, ObjLongConsumer<String> visitor) {
-    objects.forEach((name, content) -> visitor.accept(name, content.length));
+  public Optional<String> listPage(
+      String prefix, Optional<String> page, ObjLongConsumer<String> visitor) {
+    for (String name : names(prefix)) {
+      if (name.compareTo(listsBelow) < 0) {
+        listed++;
+        visitor.accept(name, objects.get(name).length);
+      }
+    }
     return Optional.empty();
   }
 

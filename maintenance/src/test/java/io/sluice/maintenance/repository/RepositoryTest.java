@@ -330,10 +330,10 @@ class RepositoryTest {
             attempt,
             peersDescentMs,
             BackupRetention.parse(keep),
-            new RegularCheck(Duration.ofHours(1), Duration.ofDays(30)),
+            new RegularCheck(Duration.ofHours(1), Duration.ofDays(30), Long.MAX_VALUE),
             folder.resolve("cache"),
             Optional.of(new Descent(folder))),
-        0);
+        nowMs);
   }
 
   private BackupIndex copy(RepositoryRun run, String letters) throws IOException {
@@ -351,10 +351,11 @@ class RepositoryTest {
   }
 
   private BackupReport backUp(String letters) throws IOException {
-    try (RepositoryRun run = begin(0)) {
+    RepositoryRun run = begin(0);
+    try (run) {
       run.complete(copy(run, letters));
-      return run.report(0);
     }
+    return run.report(0, false);
   }
 
   /** Restores all backups. */

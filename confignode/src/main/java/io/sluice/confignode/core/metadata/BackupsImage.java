@@ -1,5 +1,6 @@
 package io.sluice.confignode.core.metadata;
 
+import io.sluice.common.backup.cost.BackupCost;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -22,6 +23,7 @@ public record BackupsImage(
    * @param soundRound the latest round whose backup has no corrupt file
    * @param access a fingerprint of its target and of who had access when it began
    * @param damage what it has found wrong in the target; empty for nothing
+   * @param holder the node whose home directory contains the target; normally empty
    */
   public record Completed(
       long round,
@@ -31,7 +33,9 @@ public record BackupsImage(
       UUID access,
       long sizeBytes,
       long uploadedBytes,
-      String damage) {}
+      String damage,
+      BackupCost cost,
+      String holder) {}
 
   public boolean isScheduled() {
     return sinceMs != 0;

@@ -2,6 +2,7 @@ package io.sluice.confignode.core.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.backup.cost.BackupCost;
 import io.sluice.confignode.core.command.BackupCommand;
 import io.sluice.confignode.core.metadata.BackupsImage;
 import io.sluice.confignode.core.metadata.ClusterImage;
@@ -23,7 +24,8 @@ class BackupScheduleTest {
           Optional.empty(),
           1,
           1,
-          Optional.of(new BackupsImage.Completed(1, 1, 1, 0, ACCESS, 0, 0, "")),
+          Optional.of(
+              new BackupsImage.Completed(1, 1, 1, 0, ACCESS, 0, 0, "", BackupCost.NONE, "")),
           "");
 
   @Test

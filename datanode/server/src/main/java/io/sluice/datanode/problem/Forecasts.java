@@ -2,7 +2,7 @@ package io.sluice.datanode.problem;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.sluice.common.sync.ByteBudget;
+import io.sluice.common.config.ByteBudget;
 import io.sluice.sync.sender.budget.BudgetState;
 import java.net.URLEncoder;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.sluice.datanode.problem;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.common.sync.ByteBudget;
+import io.sluice.common.config.ByteBudget;
 import io.sluice.sync.sender.budget.BudgetState;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.sluice.maintenance.repository.core;
 
+import io.sluice.common.backup.cost.BackupUsage;
 import io.sluice.common.config.BackupRetention;
 import java.util.List;
 import java.util.NavigableMap;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
  * @param sweptTo the unreferenced objects of this run and of earlier ones may be deleted at any
  *     time
  * @param backups the complete backups, in ascending order
+ * @param listing where a run has last recorded the chunks, unless there were few
  */
 public record BackupCatalog(
     Optional<Owner> owner,
@@ -25,7 +27,8 @@ public record BackupCatalog(
     long sweptTo,
     List<Entry> backups,
     Optional<Pending> pending,
-    Check check) {
+    Check check,
+    Optional<Listing> listing) {
   public static final BackupCatalog EMPTY =
       new BackupCatalog(
           Optional.empty(),
@@ -33,7 +36,8 @@ public record BackupCatalog(
           0,
           List.of(),
           Optional.empty(),
-          new Check(0, ObjectName.FIRST, Set.of()));
+          new Check(0, ObjectName.FIRST, Set.of(), 0, BackupUsage.NONE),
+          Optional.empty());
 
   /** The cluster that may write. Each restore of a cluster has another history. */
   public record Owner(UUID cluster, UUID history) {}
@@ -56,20 +60,49 @@ public record BackupCatalog(
   /** The copies that one attempt at a backup has made so far. */
   public record Pending(ObjectName index, long attempt) {}
 
-  /** The progress of the regular check, which continues after {@code last}. */
-  public record Check(long atMs, ObjectName last, Set<ObjectName> damaged) {}
+  /**
+   * The progress of the regular check, which continues after {@code last}.
+   *
+   * @param used by all runs in the month that began at {@code monthMs}
+   */
+  public record Check(
+      long atMs, ObjectName last, Set<ObjectName> damaged, long monthMs, BackupUsage used) {
+    public Check plus(BackupUsage more) {
+      return new Check(atMs, last, damaged, monthMs, used.plus(more));
+    }
+
+    public Check withDamaged(Set<ObjectName> objects) {
+      return new Check(atMs, last, Set.copyOf(objects), monthMs, used);
+    }
+  }
+
+  /** The objects that hold all chunks of some time, and the changes until the end of a run. */
+  public record Listing(ObjectName base, ObjectName changes) {}
+
+  /**
+   * Returns the recorded listing if it is the last work of the latest run. Any other run, such as
+   * one that has crashed, may have changed the objects without recording that.
+   */
+  public Optional<Listing> currentListing() {
+    return listing.filter(recorded -> recorded.changes.run() == run);
+  }
+
+  public BackupCatalog withListing(Optional<Listing> recorded) {
+    return new BackupCatalog(owner, run, sweptTo, backups, pending, check, recorded);
+  }
 
   /** Begins a run, which ends the previous one. */
   public BackupCatalog claimedBy(Owner claimant) {
-    return new BackupCatalog(Optional.of(claimant), run + 1, sweptTo, backups, pending, check);
+    return new BackupCatalog(
+        Optional.of(claimant), run + 1, sweptTo, backups, pending, check, listing);
   }
 
   public BackupCatalog with(Pending copies) {
-    return new BackupCatalog(owner, run, sweptTo, backups, Optional.of(copies), check);
+    return new BackupCatalog(owner, run, sweptTo, backups, Optional.of(copies), check, listing);
   }
 
   public BackupCatalog with(Check progress) {
-    return new BackupCatalog(owner, run, sweptTo, backups, pending, progress);
+    return new BackupCatalog(owner, run, sweptTo, backups, pending, progress, listing);
   }
 
   /** Adds a backup, and gives up what interrupted runs have uploaded. */
@@ -80,7 +113,8 @@ public record BackupCatalog(
         run,
         Stream.concat(backups.stream(), Stream.of(backup)).toList(),
         Optional.empty(),
-        check);
+        check,
+        listing);
   }
 
   /**
@@ -98,7 +132,8 @@ public record BackupCatalog(
         kept.size() < timesMs.size() ? Math.max(sweptTo, run - 1) : sweptTo,
         backups.stream().filter(backup -> backup.pinned || kept.contains(backup.number())).toList(),
         pending,
-        check);
+        check,
+        listing);
   }
 
   /**
@@ -130,7 +165,8 @@ public record BackupCatalog(
                         : backup)
             .toList(),
         pending,
-        check);
+        check,
+        listing);
   }
 
   public int nextNumber() {
@@ -140,6 +176,14 @@ public record BackupCatalog(
   /** Returns the indexes of the complete backups and of the pending one. */
   public List<ObjectName> indexes() {
     return Stream.concat(backups.stream().map(Entry::index), pending.map(Pending::index).stream())
+        .toList();
+  }
+
+  /** Returns what the next run reads: the last and the pending index, and the listing. */
+  public List<ObjectName> nextReads() {
+    return Stream.concat(
+            indexes().stream().skip(Math.max(0, backups.size() - 1)),
+            listing.stream().flatMap(recorded -> Stream.of(recorded.base, recorded.changes)))
         .toList();
   }
 }

@@ -3,11 +3,14 @@ package io.sluice.maintenance.repository.core;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -19,7 +22,7 @@ public final class Inventory {
   private final Set<ObjectName> damaged;
 
   public Inventory(Collection<ObjectName> objects, Set<ObjectName> damaged) {
-    this.objects = objects.stream().sorted().toList();
+    this.objects = objects.stream().sorted().distinct().toList();
     this.damaged = Set.copyOf(damaged);
   }
 
@@ -36,6 +39,32 @@ public final class Inventory {
   /** Returns all objects in ascending order. */
   public List<ObjectName> objects() {
     return objects;
+  }
+
+  /** Returns the objects that fulfill a condition. */
+  public Inventory only(Predicate<ObjectName> selected) {
+    return new Inventory(
+        objects.stream().filter(selected).toList(),
+        damaged.stream().filter(selected).collect(Collectors.toSet()));
+  }
+
+  public Set<ObjectName> damaged() {
+    return damaged;
+  }
+
+  /** Returns the objects that another inventory lacks. */
+  public List<ObjectName> beyond(Inventory other) {
+    List<ObjectName> extra = new ArrayList<>();
+    int at = 0;
+    for (ObjectName name : objects) {
+      while (at < other.objects.size() && other.objects.get(at).compareTo(name) < 0) {
+        at++;
+      }
+      if (at == other.objects.size() || !other.objects.get(at).equals(name)) {
+        extra.add(name);
+      }
+    }
+    return extra;
   }
 
   /** Returns the object that holds some content, even if it is damaged. */
@@ -82,7 +111,11 @@ public final class Inventory {
    * @param referenced true for the IDs of all chunks that an index of this catalog lists
    */
   public List<ObjectName> garbage(BackupCatalog committed, LongPredicate referenced) {
-    Set<ObjectName> indexes = Set.copyOf(committed.indexes());
+    Set<ObjectName> indexes = new HashSet<>(committed.indexes());
+    for (ObjectName read : committed.nextReads()) {
+      indexes.add(read);
+      find(read.patch()).ifPresent(indexes::add);
+    }
     return objects.stream()
         .filter(name -> name.run() <= committed.sweptTo())
         .filter(
@@ -99,19 +132,11 @@ public final class Inventory {
         .isPresent();
   }
 
-  /**
-   * Returns the objects that follow {@code last} in cyclic order, until they have {@code bytes}.
-   */
-  public List<ObjectName> after(ObjectName last, long bytes) {
-    List<ObjectName> chosen = new ArrayList<>();
+  /** Returns all objects in cyclic order, beginning after {@code last}. */
+  public Stream<ObjectName> after(ObjectName last) {
     int first = countUpTo(last);
-    long left = bytes;
-    while (left > 0 && chosen.size() < objects.size()) {
-      ObjectName next = objects.get((first + chosen.size()) % objects.size());
-      chosen.add(next);
-      left -= next.bytes();
-    }
-    return chosen;
+    return IntStream.range(0, objects.size())
+        .mapToObj(step -> objects.get((first + step) % objects.size()));
   }
 
   private Optional<ObjectName> floor(ObjectName name) {

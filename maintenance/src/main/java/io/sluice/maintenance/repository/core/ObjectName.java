@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * The name of an immutable object. No two runs write the same name.
  *
  * @param id of a chunk, the first half of its keyed hash; of an index, the number of its backup, or
- *     0 if that is pending
+ *     0 if that is pending, and for a patch or a part of a recorded listing
  * @param suffix of a chunk, the second half; of an index, a random number
  * @param run the run that has written the object
  * @param bytes the length of the object, so that a listing reveals a truncation
@@ -20,6 +20,9 @@ public record ObjectName(Kind kind, long id, long suffix, long run, int bytes)
   /** Precedes the names of all objects. */
   public static final ObjectName FIRST =
       new ObjectName(Kind.CHUNK, Long.MIN_VALUE, Long.MIN_VALUE, 0, 0);
+
+  public static final String CHUNKS = "chunks/";
+  public static final String INDEXES = "indexes/";
 
   private static final Pattern TEXT =
       Pattern.compile(
@@ -66,6 +69,11 @@ public record ObjectName(Kind kind, long id, long suffix, long run, int bytes)
     return new ObjectName(kind, id, suffix ^ 1, run, bytes);
   }
 
+  /** Returns the name of the patch of an index, without a run and a length. */
+  public ObjectName patch() {
+    return new ObjectName(kind, 0, suffix ^ 2, 0, 0);
+  }
+
   boolean hasContentOf(ObjectName other) {
     return kind == other.kind && id == other.id && suffix == other.suffix;
   }
@@ -79,8 +87,8 @@ public record ObjectName(Kind kind, long id, long suffix, long run, int bytes)
   public String stem() {
     String digits = HexFormat.of().toHexDigits(id);
     return (kind == Kind.CHUNK
-            ? "chunks/" + digits.substring(0, 2) + "/" + digits
-            : "indexes/" + id + "-")
+            ? CHUNKS + digits.substring(0, 2) + "/" + digits
+            : INDEXES + id + "-")
         + HexFormat.of().toHexDigits(suffix);
   }
 

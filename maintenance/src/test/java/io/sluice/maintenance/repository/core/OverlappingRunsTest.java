@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Simulates runs that overlap, pause for any time and crash. Each request to the store is one step.
+ * A run uses the recorded listing whenever the catalog allows it.
  */
 class OverlappingRunsTest {
   private static final BackupCatalog.Owner OWNER =
@@ -29,14 +31,16 @@ class OverlappingRunsTest {
 
   private final Set<ObjectName> objects = new HashSet<>();
   private final Map<ObjectName, Set<Long>> indexes = new HashMap<>();
+  private final Map<ObjectName, Inventory> listings = new HashMap<>();
   private BackupCatalog stored;
 
   @Test
-  void everyListedBackupStaysWholeAndAQuietRunLeavesNoGarbage() {
+  void everyListedBackupStaysWholeAndQuietRunsLeaveNoGarbage() {
     for (int seed = 0; seed < 500; seed++) {
       var random = new Random(seed);
       objects.clear();
       indexes.clear();
+      listings.clear();
       stored = BackupCatalog.EMPTY;
       List<Run> runs = new ArrayList<>();
       for (int turn = 0; turn < 100; turn++) {
@@ -47,8 +51,11 @@ class OverlappingRunsTest {
         Run chosen = runs.get(random.nextBoolean() ? runs.size() - 1 : random.nextInt(runs.size()));
         advance(chosen, random.nextInt(12), seed);
       }
-      advance(new Run(random, true), Integer.MAX_VALUE, seed);
-      assertThat(objects)
+      // Only a sample reveals the late upload of an abandoned run.
+      for (int quiet = 0; quiet < 16; quiet++) {
+        advance(new Run(random, true), Integer.MAX_VALUE, seed);
+      }
+      assertThat(objects.stream().filter(name -> !listings.containsKey(name)))
           .as("seed %d", seed)
           .hasSize(stored.indexes().size() + referenced(stored).size());
     }
@@ -85,13 +92,37 @@ class OverlappingRunsTest {
               commit(
                   seen.claimedBy(OWNER)
                       .retaining(random.nextInt(8) == 0 ? BackupRetention.parse("1") : KEEP)));
-      steps.add(() -> inventory = new Inventory(objects, Set.of()));
+      Optional<Inventory> recorded =
+          seen.currentListing().map(BackupCatalog.Listing::changes).map(listings::get);
+      steps.add(() -> inventory = list(recorded));
       if (random.nextBoolean()) {
         steps.add(this::deleteGarbage);
       }
       contents.forEach(id -> steps.add(() -> addChunk(id)));
-      steps.add(() -> addIndex(completes));
-      steps.add(this::deleteGarbage);
+      if (completes || random.nextBoolean()) {
+        steps.add(() -> addIndex(completes));
+        steps.add(this::deleteGarbage);
+      }
+      steps.add(this::record);
+    }
+
+    Inventory list(Optional<Inventory> recorded) {
+      var all = new Inventory(objects, Set.of());
+      return recorded
+          .filter(
+              chunks ->
+                  ListingSample.of(0, seen.run(), 0)
+                      .agrees(chunks, all.only(OverlappingRunsTest::isChunk)))
+          .map(chunks -> all.only(name -> !isChunk(name)).with(chunks.objects(), Set.of()))
+          .orElse(all);
+    }
+
+    void record() {
+      var name = new ObjectName(ObjectName.Kind.INDEX, 0, 4, seen.run(), 1);
+      listings.put(name, inventory.only(OverlappingRunsTest::isChunk));
+      put(name);
+      steps.addFirst(
+          () -> commit(seen.withListing(Optional.of(new BackupCatalog.Listing(name, name)))));
     }
 
     void addChunk(long id) {
@@ -130,9 +161,13 @@ class OverlappingRunsTest {
     }
 
     void deleteGarbage() {
-      inventory
-          .garbage(seen, referenced(seen)::contains)
-          .forEach(name -> steps.addFirst(() -> objects.remove(name)));
+      List<ObjectName> garbage = inventory.garbage(seen, referenced(seen)::contains);
+      garbage.forEach(name -> steps.addFirst(() -> objects.remove(name)));
+      inventory = inventory.only(name -> !garbage.contains(name));
     }
+  }
+
+  private static boolean isChunk(ObjectName name) {
+    return name.kind() == ObjectName.Kind.CHUNK;
   }
 }

@@ -1,6 +1,6 @@
 package io.sluice.sync.sender.budget;
 
-import io.sluice.common.sync.ByteBudget;
+import io.sluice.common.config.ByteBudget;
 
 /**
  * The state of a sink's byte budget on this node.

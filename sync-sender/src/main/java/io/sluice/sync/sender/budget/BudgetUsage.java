@@ -1,6 +1,6 @@
 package io.sluice.sync.sender.budget;
 
-import io.sluice.common.sync.ByteBudget;
+import io.sluice.common.config.ByteBudget;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;

@@ -1,6 +1,6 @@
 package io.sluice.sync.sender.budget;
 
-import io.sluice.common.sync.ByteBudget;
+import io.sluice.common.config.ByteBudget;
 import io.sluice.common.sync.LinkPolicy;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;

@@ -2,7 +2,7 @@ package io.sluice.sync.sender.budget;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.common.sync.ByteBudget;
+import io.sluice.common.config.ByteBudget;
 import io.sluice.common.sync.LinkAttributes;
 import io.sluice.common.sync.LinkPolicy;
 import java.io.IOException;

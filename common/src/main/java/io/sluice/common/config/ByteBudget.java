@@ -1,4 +1,4 @@
-package io.sluice.common.sync;
+package io.sluice.common.config;
 
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The number of bytes that a sink may transfer in each calendar day or month. */
+/** The number of bytes that may be transferred in each calendar day or month. */
 public record ByteBudget(long bytes, Period period) {
   private static final Pattern SYNTAX =
       Pattern.compile("(\\d{1,6}(?:\\.\\d{1,6})?) *([kmgt])(i?)b */ *(day|month)");
