@@ -22,6 +22,8 @@ public final class S3Buckets implements ObjectStore.Buckets {
 
   @Override
   public ObjectStore open(String bucket, String prefix) throws IOException {
+    // Lets Java log in to a proxy for HTTPS. It must precede any request, also for credentials.
+    System.setProperty("jdk.http.auth.tunneling.disabledSchemes", "");
     return open(bucket, prefix, new Variables(System.getenv()), credentials());
   }
 
@@ -29,7 +31,7 @@ public final class S3Buckets implements ObjectStore.Buckets {
       String bucket, String prefix, Variables variables, AwsCredentialsProvider credentials)
       throws IOException {
     Optional<String> endpoint = variables.first("AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL");
-    boolean secure = endpoint.filter(url -> url.startsWith("http://")).isEmpty();
+    URI address = parse(endpoint.orElse("https://s3.amazonaws.com"));
     // Other stores than AWS's often reject its newer checksums and the chunked encoding.
     S3ClientBuilder client =
         S3Client.builder()
@@ -37,10 +39,10 @@ public final class S3Buckets implements ObjectStore.Buckets {
             .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
             .serviceConfiguration(
                 service -> service.chunkedEncodingEnabled(false).expectContinueEnabled(false))
-            .httpClient(UrlConnectionHttpClient.create(StoreConnections.of(variables, secure)))
+            .httpClient(UrlConnectionHttpClient.create(StoreConnections.of(variables, address)))
             .overrideConfiguration(calls -> calls.apiCallAttemptTimeout(ATTEMPT_TIMEOUT));
     if (endpoint.isPresent()) {
-      client.endpointOverride(parse(endpoint.get())).forcePathStyle(true).region(Region.US_EAST_1);
+      client.endpointOverride(address).forcePathStyle(true).region(Region.US_EAST_1);
     }
     variables.first("AWS_REGION", "AWS_DEFAULT_REGION").map(Region::of).ifPresent(client::region);
     client.credentialsProvider(credentials);

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
+import javax.xml.stream.XMLStreamException;
 import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -30,6 +31,7 @@ import software.amazon.awssdk.utils.Md5Utils;
 final class S3Store implements ObjectStore {
   private static final Set<Integer> CONDITION_FAILED = Set.of(409, 412);
   private static final Set<Integer> TOO_FAST = Set.of(429, 503);
+  private static final String TAG_PROBE = "probe/tag";
   private static final int WRITE_ATTEMPTS_MAX = 3;
 
   /** Some stores allow one write per key and second. The client's own pauses can be shorter. */
@@ -123,21 +125,33 @@ final class S3Store implements ObjectStore {
     if (expected.isEmpty()) {
       return writeIf(PutObjectRequest.builder().ifNoneMatch("*"), name, content);
     }
-    String bare = expected.get().replace("\"", "");
     if (!omitsQuotes) {
       Optional<String> version =
           writeIf(PutObjectRequest.builder().ifMatch(expected.get()), name, content);
-      // Another store may ignore a condition without quotes, so only a wrong refusal leads to it.
       if (version.isPresent()
-          || getVersioned(name).map(Versioned::version).filter(expected.get()::equals).isEmpty()) {
+          || !getVersioned(name).map(Versioned::version).equals(expected)
+          || !checksBareTags()) {
         return version;
       }
-    }
-    Optional<String> version = writeIf(PutObjectRequest.builder().ifMatch(bare), name, content);
-    if (version.isPresent()) {
       omitsQuotes = true;
     }
-    return version;
+    return writeIf(
+        PutObjectRequest.builder().ifMatch(expected.get().replace("\"", "")), name, content);
+  }
+
+  /** Some stores ignore a condition without quotes. Others do so only if the object is absent. */
+  private boolean checksBareTags() throws IOException {
+    if (refusesWrongTag()) {
+      return true;
+    }
+    boolean refuses = refusesWrongTag();
+    delete(TAG_PROBE);
+    return refuses;
+  }
+
+  private boolean refusesWrongTag() throws IOException {
+    return writeIf(PutObjectRequest.builder().ifMatch("0".repeat(32)), TAG_PROBE, new byte[1])
+        .isEmpty();
   }
 
   private Optional<String> writeIf(PutObjectRequest.Builder request, String name, byte[] content)
@@ -145,7 +159,9 @@ final class S3Store implements ObjectStore {
     try {
       return Optional.ofNullable(upload(request, name, content));
     } catch (SdkException | UncheckedIOException e) {
-      if (e instanceof S3Exception answer && CONDITION_FAILED.contains(answer.statusCode())) {
+      if (e instanceof S3Exception answer
+          && (CONDITION_FAILED.contains(answer.statusCode())
+              || "NoSuchKey".equals(answer.awsErrorDetails().errorCode()))) {
         return Optional.empty();
       }
       throw failure("make a conditional write to", e);
@@ -229,12 +245,25 @@ final class S3Store implements ObjectStore {
     String reason =
         cause.getClass().getSimpleName()
             + (cause instanceof IOException ? ": " + cause.getMessage() : "");
+    if (cause instanceof XMLStreamException) {
+      return "the answer of the store is incomplete or invalid";
+    }
     if (cause instanceof SSLException && cause.getCause() instanceof CertificateException) {
       return "its certificate is not accepted (%s). For a private authority, set AWS_CA_BUNDLE"
           .formatted(reason);
     }
     return "the store cannot be reached (%s). Check the network, AWS_ENDPOINT_URL and HTTPS_PROXY"
         .formatted(reason);
+  }
+
+  @Override
+  public String address() {
+    return this
+        + client
+            .serviceClientConfiguration()
+            .endpointOverride()
+            .map(url -> " at " + url)
+            .orElse("");
   }
 
   @Override

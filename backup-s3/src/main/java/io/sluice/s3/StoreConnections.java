@@ -26,10 +26,11 @@ record StoreConnections(Optional<StoreProxy> proxy, Optional<SSLSocketFactory> t
   private static final int CONNECT_TIMEOUT_MS = 10_000;
   private static final int READ_TIMEOUT_MS = 30_000;
 
-  static StoreConnections of(Variables variables, boolean secure) throws IOException {
-    Optional<String> bundle = variables.first(BUNDLE).filter(file -> secure);
+  static StoreConnections of(Variables variables, URI store) throws IOException {
+    Optional<String> bundle =
+        variables.first(BUNDLE).filter(file -> store.getScheme().equals("https"));
     return new StoreConnections(
-        StoreProxy.of(variables, secure),
+        StoreProxy.of(variables, store),
         bundle.isPresent() ? Optional.of(trusting(Path.of(bundle.get()))) : Optional.empty());
   }
 
@@ -40,7 +41,8 @@ record StoreConnections(Optional<StoreProxy> proxy, Optional<SSLSocketFactory> t
       context.init(null, new TrustManager[] {trust}, null);
       return context.getSocketFactory();
     } catch (GeneralSecurityException | SettingsException e) {
-      throw new IOException(e.getMessage(), e);
+      throw new IOException(
+          e.getMessage() + ". It must be a PEM file with lines BEGIN CERTIFICATE.", e);
     }
   }
 

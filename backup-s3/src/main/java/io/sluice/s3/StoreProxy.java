@@ -25,22 +25,25 @@ record StoreProxy(Proxy proxy, Optional<Authenticator> login, List<String> exemp
           "(?i)(?:http://)?(?:([^:/]*):(?!//)(.*)@)?([\\w.-]+|\\[[\\p{XDigit}:]+])(?::(\\d{1,5}))?/?");
 
   /** Returns the proxy for a store. The error omits the text, which may contain credentials. */
-  static Optional<StoreProxy> of(Variables variables, boolean secure) throws IOException {
+  static Optional<StoreProxy> of(Variables variables, URI store) throws IOException {
+    List<String> exempt =
+        List.of(variables.first("no_proxy", "NO_PROXY").orElse("").split("[,\\s]+", -1));
     // Version 0.5.0 used the proxy for HTTP with every store.
     Optional<String> text =
         variables
             .first("https_proxy", "HTTPS_PROXY")
-            .filter(value -> secure)
-            .or(() -> variables.first("http_proxy", "HTTP_PROXY"));
+            .filter(value -> store.getScheme().equals("https"))
+            .or(() -> variables.first("http_proxy", "HTTP_PROXY"))
+            .filter(value -> !isExempt(store, exempt));
     try {
-      return text.map(address -> parse(address, variables));
+      return text.map(address -> parse(address, exempt));
     } catch (IllegalArgumentException e) {
       throw new IOException(
           "HTTPS_PROXY and HTTP_PROXY must have the form http://[USER:PASSWORD@]HOST:PORT, with %25 for a percent sign.");
     }
   }
 
-  private static StoreProxy parse(String text, Variables variables) {
+  private static StoreProxy parse(String text, List<String> exempt) {
     Matcher parts = ADDRESS.matcher(text);
     if (!parts.matches()) {
       throw new IllegalArgumentException();
@@ -49,12 +52,10 @@ record StoreProxy(Proxy proxy, Optional<Authenticator> login, List<String> exemp
     return new StoreProxy(
         new Proxy(Proxy.Type.HTTP, InetSocketAddress.createUnresolved(parts.group(3), port)),
         Optional.ofNullable(parts.group(1)).map(user -> login(user, parts.group(2))),
-        List.of(variables.first("no_proxy", "NO_PROXY").orElse("").split("[,\\s]+", -1)));
+        exempt);
   }
 
   private static Authenticator login(String user, String password) {
-    // Java does not send a password to a proxy for HTTPS unless this list is empty.
-    System.setProperty("jdk.http.auth.tunneling.disabledSchemes", "");
     var credentials = new PasswordAuthentication(decoded(user), decoded(password).toCharArray());
     return new Authenticator() {
       @Override
@@ -68,12 +69,17 @@ record StoreProxy(Proxy proxy, Optional<Authenticator> login, List<String> exemp
     return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
   }
 
-  /** Returns whether the proxy is used for an address. An exempt domain includes its hosts. */
+  /** At AWS, the host of a request contains the bucket and the region. */
   boolean serves(URI address) {
-    String host = "." + address.getHost().toLowerCase(Locale.ROOT);
+    return !isExempt(address, exempt);
+  }
+
+  /** An exempt domain includes its hosts. */
+  private static boolean isExempt(URI address, List<String> exempt) {
+    String host = "." + String.valueOf(address.getHost()).toLowerCase(Locale.ROOT);
     return exempt.stream()
         .map(entry -> "." + entry.toLowerCase(Locale.ROOT).replaceFirst("^\\*?\\.", ""))
-        .noneMatch(
+        .anyMatch(
             domain ->
                 domain.equals(".*")
                     || host.endsWith(domain)

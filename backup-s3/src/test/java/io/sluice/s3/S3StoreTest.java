@@ -75,6 +75,10 @@ class S3StoreTest {
     ignoresBareTags = true;
     prepare();
     rejectsQuotes = true;
+    try (ObjectStore store = open()) {
+      Optional<String> current = store.getVersioned("catalog").map(ObjectStore.Versioned::version);
+      assertThat(store.replace("catalog", current, new byte[] {1})).isEmpty();
+    }
     assertThatThrownBy(this::prepare).hasMessageContaining("does not support conditional writes");
   }
 
@@ -114,7 +118,8 @@ class S3StoreTest {
     assertThat(objects).containsKey("/acme/cloud/catalog");
 
     variables.put("NO_PROXY", "localhost, .example.com,10.0.0.1:9000");
-    StoreProxy proxy = StoreProxy.of(new Variables(variables), /* secure= */ true).orElseThrow();
+    StoreProxy proxy =
+        StoreProxy.of(new Variables(variables), URI.create("https://store")).orElseThrow();
     assertThat(List.of("s3.example.com", "example.com", "10.0.0.1:9000", "notexample.com"))
         .filteredOn(host -> proxy.serves(URI.create("https://" + host)))
         .containsExactly("notexample.com");
@@ -123,6 +128,8 @@ class S3StoreTest {
     assertThatThrownBy(this::open)
         .hasMessageContaining("must have the form")
         .hasMessageNotContaining("secret");
+    variables.put("NO_PROXY", "*");
+    open().close();
   }
 
   private ObjectStore open() throws IOException {

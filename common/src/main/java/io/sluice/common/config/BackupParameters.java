@@ -81,7 +81,8 @@ public final class BackupParameters {
     if (text.isEmpty()) {
       return Long.MAX_VALUE;
     }
-    String advice = "'" + text + "' is not a size per month, such as 50GB/month or 1.5TiB/month";
+    String advice =
+        "'" + text + "' is not a size above 0 per month, such as 50GB/month or 1.5TiB/month";
     try {
       ByteBudget budget = ByteBudget.parse(text);
       if (budget.period() == ByteBudget.Period.MONTH) {

@@ -14,6 +14,7 @@ import io.sluice.common.sync.BackupRounds;
 import io.sluice.common.thread.Backoff;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.confignode.core.backup.BackupQuorum;
+import io.sluice.confignode.core.backup.BackupSchedule;
 import io.sluice.confignode.core.metadata.BackupsImage;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
@@ -46,7 +47,7 @@ final class BackupAttempt {
 
   private final ClusterImage image;
   private final NodeHealth health;
-  private final UUID access;
+  private final String target;
   private final long startedAtMs;
   private final long attempt = new SecureRandom().nextLong();
   private final Deque<Copy> copies = new ArrayDeque<>();
@@ -83,11 +84,11 @@ final class BackupAttempt {
 
   /** Announces the round that {@code image} has begun, or fails if too few nodes answer. */
   BackupAttempt(
-      ClusterImage image, UUID access, long startedAtMs, Nodes nodes, MonotonicClock clock)
+      ClusterImage image, String target, long startedAtMs, Nodes nodes, MonotonicClock clock)
       throws IOException {
     this.image = image;
     this.health = nodes.health;
-    this.access = access;
+    this.target = target;
     this.startedAtMs = startedAtMs;
     boolean uninformed = addDataNodes(nodes);
     announcement =
@@ -188,7 +189,7 @@ final class BackupAttempt {
       return Optional.empty();
     }
     uploadedBytes += answer.getUploadedBytes();
-    if (answer.isSetCost() && image.featureLevel() >= Feature.BACKUP_COSTS.level()) {
+    if (answer.isSetCost() && recordsCost()) {
       cost = cost.then(CostConverter.fromInfo(answer.getCost()));
       holder = answer.isTargetInHome() ? copy.node() : holder;
     }
@@ -212,15 +213,20 @@ final class BackupAttempt {
                   : image.backups().begun(),
               answer.getNumber(),
               startedAtMs,
-              access,
+              BackupSchedule.access(image, target),
               answer.getSizeBytes(),
               uploadedBytes,
               String.join("; ", damage),
               cost,
+              recordsCost() ? target : "",
               holder));
     }
     next();
     return Optional.empty();
+  }
+
+  private boolean recordsCost() {
+    return image.featureLevel() >= Feature.BACKUP_COSTS.level();
   }
 
   private BackupJob job(BackupPart part) {

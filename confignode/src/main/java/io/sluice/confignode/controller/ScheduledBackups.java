@@ -104,7 +104,7 @@ public final class ScheduledBackups implements AutoCloseable {
       if (obstacle.isPresent()) {
         return Outcome.waiting(obstacle.get());
       }
-      attempt(target, access);
+      attempt(target);
     }
     activity = Optional.empty();
     return Outcome.DONE;
@@ -147,11 +147,11 @@ public final class ScheduledBackups implements AutoCloseable {
         : image.unsettledPlacement(node -> !up.contains(node));
   }
 
-  private void attempt(String target, UUID access)
+  private void attempt(String target)
       throws StatusException, NotLeadingException, InterruptedException {
     schedule.begun();
     try {
-      var attempt = new BackupAttempt(context.image(), access, wallClock.nowMs(), nodes, clock);
+      var attempt = new BackupAttempt(context.image(), target, wallClock.nowMs(), nodes, clock);
       while (!closed && target().equals(target)) {
         activity = Optional.of(attempt.activity());
         Optional<BackupsImage.Completed> backup = attempt.advance();
@@ -228,18 +228,17 @@ public final class ScheduledBackups implements AutoCloseable {
         schedule.isRequested() ? Optional.of(activity.orElse("Starting")) : activity;
     BackupsImage backups = context.image().backups();
     var row = new BackupStatusResp(new Status(StatusCode.SUCCESS, "")).setTarget(target());
-    backups
-        .last()
-        .ifPresent(
-            last ->
-                row.setNumber(last.number())
-                    .setStartedAtMs(last.startedAtMs())
-                    .setSizeBytes(last.sizeBytes())
-                    .setUploadedBytes(last.uploadedBytes())
-                    .setCost(
-                        last.cost().equals(BackupCost.NONE)
-                            ? null
-                            : CostConverter.toInfo(last.cost())));
+    Optional<BackupsImage.Completed> latest = backups.lastIn(row.getTarget());
+    latest.ifPresent(
+        last ->
+            row.setNumber(last.number())
+                .setStartedAtMs(last.startedAtMs())
+                .setSizeBytes(last.sizeBytes())
+                .setUploadedBytes(last.uploadedBytes())
+                .setCost(
+                    last.cost().equals(BackupCost.NONE)
+                        ? null
+                        : CostConverter.toInfo(last.cost())));
 
     if (rehearsal) {
       return row.setState("OFF").setMessage(Rehearsal.NO_BACKUPS);
@@ -251,9 +250,9 @@ public final class ScheduledBackups implements AutoCloseable {
     if (row.getTarget().isEmpty()) {
       return row.setState("OFF").setMessage("backup_target is not set");
     }
-    return doing.isPresent() || backups.last().isEmpty()
+    return doing.isPresent() || latest.isEmpty()
         ? row.setState("RUNNING").setMessage(doing.orElse("Starting"))
-        : row.setState("OK").setMessage(remarksOn(backups.last().get()));
+        : row.setState("OK").setMessage(remarksOn(latest.get()));
   }
 
   private String remarksOn(BackupsImage.Completed last) {

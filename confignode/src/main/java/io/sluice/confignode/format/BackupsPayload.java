@@ -22,7 +22,7 @@ final class BackupsPayload {
   }
 
   private static boolean hasCost(BackupsImage.Completed last) {
-    return !last.cost().equals(BackupCost.NONE) || !last.holder().isEmpty();
+    return !last.target().isEmpty();
   }
 
   static void write(DataOutput out, BackupsImage backups) throws IOException {
@@ -47,6 +47,7 @@ final class BackupsPayload {
         writeUsage(out, last.cost().own());
         writeUsage(out, last.cost().month());
         out.writeInt(last.cost().checkDays());
+        FieldBytes.writeText(out, last.target());
         FieldBytes.writeText(out, last.holder());
       }
     }
@@ -81,6 +82,7 @@ final class BackupsPayload {
         in.readLong(),
         FieldBytes.readText(in),
         withCost ? new BackupCost(readUsage(in), readUsage(in), in.readInt()) : BackupCost.NONE,
+        withCost ? FieldBytes.readText(in) : "",
         withCost ? FieldBytes.readText(in) : "");
   }
 

@@ -191,7 +191,7 @@ class RecordBytesTest {
                   3,
                   Optional.of(
                       new BackupsImage.Completed(
-                          2, 1, 4, 5, ID, 6, 7, "damage", BackupCost.NONE, "")),
+                          2, 1, 4, 5, ID, 6, 7, "damage", BackupCost.NONE, "", "")),
                   "failure")));
 
   /** What is kept of a password; the bytes are made up. */
@@ -1042,7 +1042,7 @@ class RecordBytesTest {
   @Test
   void theCostOfABackupIsTheGoldenBytes() throws IOException {
     var cost = new BackupCost(new BackupUsage(8, 9, 10, 11), new BackupUsage(12, 13, 14, 15), 16);
-    var last = new BackupsImage.Completed(2, 1, 4, 5, ID, 6, 7, "", cost, "DataNode 1");
+    var last = new BackupsImage.Completed(2, 1, 4, 5, ID, 6, 7, "", cost, "t", "DataNode 1");
     var set =
         new MetadataRecord.BackupsSet(
             new BackupsImage(Optional.empty(), 1, 3, Optional.of(last), "failure"));

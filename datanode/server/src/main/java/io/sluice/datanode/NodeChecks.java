@@ -34,6 +34,7 @@ import java.util.function.Supplier;
 /** Looks regularly for the problems of a DataNode that no other component reports. */
 final class NodeChecks {
   private static final long INTERVAL_MS = 2_000;
+  private static final long SCHEDULE_DELAY_MS = 20_000;
   private static final long LEADERLESS_MS_MAX = 60_000;
   private static final long CERTIFICATE_MS_MIN = 14 * 86_400_000L;
   private static final double SPARE_DISK_SHARE_MIN = 0.05;
@@ -49,6 +50,7 @@ final class NodeChecks {
   private final DefaultRootPassword rootPassword;
   private final LastBackup lastBackup;
   private final long startedAtMs;
+  private volatile long scheduleAgreedAtMs;
   private volatile long heartbeatAtMs;
 
   NodeChecks(
@@ -70,6 +72,7 @@ final class NodeChecks {
     this.lastBackup = new LastBackup(node.settings);
     this.startedAtMs = node.clock.nowMs();
     this.heartbeatAtMs = startedAtMs;
+    this.scheduleAgreedAtMs = startedAtMs;
     this.forecasts =
         new Forecasts(
             node.settings.folder(Parameters.DN_SYSTEM_DIR).resolve("forecasts"), startedAtMs);
@@ -157,8 +160,7 @@ final class NodeChecks {
         ProblemCode.BACKUP_FAILED,
         () ->
             when(
-                !node.reconfiguration.running().get(BackupParameters.TARGET).isEmpty()
-                    && !hasBackupSchedule(),
+                lacksBackupSchedule(),
                 "backup_target is set on this node, but the leading ConfigNode lacks it or the cluster is not fully upgraded"));
     checks.put(
         ProblemCode.NOT_BACKED_UP,
@@ -288,6 +290,16 @@ final class NodeChecks {
                 when(
                     hasAuthority() && node.clock.nowMs() - startedAtMs > ageMsMax,
                     "the node has never been backed up"));
+  }
+
+  /** The leader needs a moment to begin the schedule. */
+  private boolean lacksBackupSchedule() {
+    long nowMs = node.clock.nowMs();
+    if (node.reconfiguration.running().get(BackupParameters.TARGET).isEmpty()
+        || hasBackupSchedule()) {
+      scheduleAgreedAtMs = nowMs;
+    }
+    return nowMs - scheduleAgreedAtMs > SCHEDULE_DELAY_MS;
   }
 
   private boolean hasBackupSchedule() {

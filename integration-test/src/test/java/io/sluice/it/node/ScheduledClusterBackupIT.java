@@ -82,6 +82,7 @@ class ScheduledClusterBackupIT {
 
       Path inHome = first.home().resolve("acme");
       sql.run("SET CONFIGURATION 'backup_target'='" + inHome + "'");
+      assertThat(sql.table("SHOW BACKUP").only("State")).isNotEqualTo("OK");
       first.maintain("backup", "--init");
       awaitStatus(sql, "Message", "inside the home directory");
       await().until(() -> sql.table("SHOW PROBLEMS").toString().contains("BACKUP_IN_HOME"));

@@ -67,6 +67,11 @@ public final class MeteredStore implements ObjectStore {
   }
 
   @Override
+  public String address() {
+    return store.address();
+  }
+
+  @Override
   public void close() throws IOException {
     store.close();
   }

@@ -46,6 +46,11 @@ public interface ObjectStore extends Closeable {
         .open(parts[2], parts[3]);
   }
 
+  /** Returns the location, with whatever else tells this store from a copy of it. */
+  default String address() {
+    return toString();
+  }
+
   /** Reports the name and the length of every object whose name begins with a prefix. */
   default void list(String prefix, ObjLongConsumer<String> visitor) throws IOException {
     Set<String> tokens = new HashSet<>();

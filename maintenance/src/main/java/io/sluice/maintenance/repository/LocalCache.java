@@ -5,6 +5,7 @@ import io.sluice.maintenance.repository.core.BackupCatalog;
 import io.sluice.maintenance.repository.core.ObjectName;
 import io.sluice.maintenance.store.PrivateFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 record LocalCache(BackupKey key, Path directory) {
   private static final Logger LOG = LoggerFactory.getLogger(LocalCache.class);
+  private static final String TARGET = "target";
 
   /** What a file holds of its object. */
   enum Kind {
@@ -35,23 +37,41 @@ record LocalCache(BackupKey key, Path directory) {
 
   /** Returns the cached bytes, or else those of the source, which it then keeps. */
   Optional<byte[]> get(Kind kind, ObjectName object, Source source) throws IOException {
-    String name = nameOf(kind, object);
+    Optional<byte[]> cached = read(nameOf(kind, object));
+    if (cached.isPresent()) {
+      return cached;
+    }
+    Optional<byte[]> fetched = source.read();
+    fetched.ifPresent(bytes -> put(kind, object, bytes));
+    return fetched;
+  }
+
+  void put(Kind kind, ObjectName object, byte[] bytes) {
+    write(nameOf(kind, object), bytes);
+  }
+
+  /** Returns whether the store that this node has last listed in full has this address. */
+  boolean hasListed(String address) {
+    return read(TARGET)
+        .filter(bytes -> new String(bytes, StandardCharsets.UTF_8).equals(address))
+        .isPresent();
+  }
+
+  void noteListed(String address) {
+    write(TARGET, address.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private Optional<byte[]> read(String name) {
     try {
-      Optional<byte[]> cached = key.decrypt(name, Files.readAllBytes(directory.resolve(name)));
-      if (cached.isPresent()) {
-        return cached;
-      }
+      return key.decrypt(name, Files.readAllBytes(directory.resolve(name)));
     } catch (IOException e) {
       LOG.debug("{} is not cached", name, e);
+      return Optional.empty();
     }
-    Optional<byte[]> read = source.read();
-    read.ifPresent(bytes -> put(kind, object, bytes));
-    return read;
   }
 
   /** A full disk must not fail the backup. */
-  void put(Kind kind, ObjectName object, byte[] bytes) {
-    String name = nameOf(kind, object);
+  private void write(String name, byte[] bytes) {
     try {
       PrivateFiles.createDirectories(directory);
       Files.write(directory.resolve(name), key.encrypt(name, bytes));
@@ -65,7 +85,7 @@ record LocalCache(BackupKey key, Path directory) {
     if (!Files.isDirectory(directory)) {
       return;
     }
-    Set<String> kept = new HashSet<>();
+    Set<String> kept = new HashSet<>(Set.of(TARGET));
     catalog.indexes().forEach(index -> kept.add(nameOf(Kind.CHUNK_IDS, index)));
     catalog.nextReads().forEach(object -> kept.add(nameOf(Kind.CONTENT, object)));
     try (DirectoryStream<Path> unused =

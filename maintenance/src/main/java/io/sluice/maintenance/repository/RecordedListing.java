@@ -51,16 +51,20 @@ final class RecordedListing {
    * @param share the fraction of the chunks that is listed to test the record
    */
   Inventory load(BackupCatalog found, double share) throws IOException {
-    if (found.currentListing().isPresent()) {
+    // A copy of the store at another address may be incomplete.
+    String address = repository.store().address();
+    if (found.currentListing().isPresent() && cache.hasListed(address)) {
       Optional<Inventory> chunks = read(found.currentListing().get());
       if (chunks.isPresent() && agreesWithStore(chunks.get(), found.run(), share)) {
         Inventory indexes = repository.list(List.of(ObjectName.INDEXES));
-        if (found.indexes().stream().allMatch(indexes::hasIndex)) {
+        if (found.agreesWith(indexes)) {
           return chunks.get().with(indexes.objects(), indexes.damaged());
         }
       }
     }
-    return repository.listAll(found.backups());
+    Inventory all = repository.listAll(found.backups());
+    cache.noteListed(address);
+    return all;
   }
 
   private boolean agreesWithStore(Inventory chunks, long run, double share) throws IOException {

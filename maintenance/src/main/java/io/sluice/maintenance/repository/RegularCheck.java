@@ -30,7 +30,7 @@ public record RegularCheck(Duration runInterval, Duration cycle, long monthlyByt
   private static final Logger LOG = LoggerFactory.getLogger(RegularCheck.class);
   private static final double MONTH_DAYS = 30.44;
 
-  /** Each run verifies objects until it reaches one of these, even if fewer are due. */
+  /** Each backup verifies objects until it reaches one of these, even if fewer are due. */
   private static final long BYTES_MIN = 16 << 20;
 
   private static final int OBJECTS_MIN = 100;
@@ -67,25 +67,31 @@ public record RegularCheck(Duration runInterval, Duration cycle, long monthlyByt
     return inventory.objects().stream().mapToDouble(ObjectName::bytes).sum();
   }
 
-  /** Chooses the next objects, and those that were damaged, which somebody may have repaired. */
-  Share choose(Inventory inventory, BackupCatalog.Check stored, long nowMs) {
+  /**
+   * Chooses the next objects, and those that were damaged, which somebody may have repaired.
+   *
+   * @param first whether this is the first run of a backup
+   */
+  Share choose(Inventory inventory, BackupCatalog.Check stored, boolean first, long nowMs) {
     BackupCatalog.Check before = inMonthOf(nowMs, stored);
     long allowedBytes = allowedUntil(nowMs, before.monthMs()) - before.used().checkedBytes();
+    // After an outage, a new backup is more urgent than the checks that were missed.
+    double elapsedMs = Math.min(Math.abs(nowMs - before.atMs()), 2 * runInterval.toMillis());
+    double accruedBytes = elapsedMs / (MONTH_DAYS * Duration.ofDays(1).toMillis()) * monthlyBytes;
     Set<ObjectName> chosen = new LinkedHashSet<>();
     long bytes = 0;
     for (ObjectName name : before.damaged()) {
-      if (inventory.isIntact(name) && bytes + name.bytes() <= allowedBytes / 2) {
+      if (inventory.isIntact(name)
+          && bytes + name.bytes() <= Math.min(allowedBytes, (long) (accruedBytes / 2))) {
         chosen.add(name);
         bytes += name.bytes();
       }
     }
-    // After an outage, a new backup is more urgent than the checks that were missed.
-    double elapsedMs = Math.min(Math.abs(nowMs - before.atMs()), 2 * runInterval.toMillis());
     double due = chosen.size() + inventory.objects().size() * elapsedMs / cycle.toMillis();
     ObjectName last = before.last();
     Iterator<ObjectName> next = inventory.after(last).iterator();
     while (next.hasNext()
-        && (chosen.size() < due || (bytes < BYTES_MIN && chosen.size() < OBJECTS_MIN))) {
+        && (chosen.size() < due || (first && bytes < BYTES_MIN && chosen.size() < OBJECTS_MIN))) {
       ObjectName name = next.next();
       if (inventory.isIntact(name) && !chosen.contains(name) && name.bytes() <= monthlyBytes / 2) {
         if (bytes + name.bytes() > allowedBytes) {

@@ -116,7 +116,8 @@ public final class RepositoryRun implements BackupTarget, AutoCloseable {
 
   /** Verifies the share of this run, and returns its size. */
   private long check(long nowMs) throws IOException {
-    RegularCheck.Share share = terms.check().choose(listed, catalog.check(), nowMs);
+    RegularCheck.Share share =
+        terms.check().choose(listed, catalog.check(), !continuesAttempt(), nowMs);
     commit(catalog.with(share.charged()));
     BackupCatalog.Check after = RegularCheck.verify(repository, share, nowMs);
     // The store has probably lost more than this share reveals.
@@ -149,12 +150,15 @@ public final class RepositoryRun implements BackupTarget, AutoCloseable {
 
   @Override
   public List<NodeBackup> pending() {
-    return catalog
+    return indexes
         .pending()
-        .filter(copies -> copies.attempt() == terms.attempt())
-        .flatMap(copies -> indexes.pending())
+        .filter(any -> continuesAttempt())
         .map(BackupIndex::nodes)
         .orElse(List.of());
+  }
+
+  private boolean continuesAttempt() {
+    return catalog.pending().filter(copies -> copies.attempt() == terms.attempt()).isPresent();
   }
 
   @Override
@@ -173,6 +177,7 @@ public final class RepositoryRun implements BackupTarget, AutoCloseable {
   @Override
   public int complete(BackupIndex index) throws IOException {
     note(chunks.uploaded());
+    noteUnreadable();
     long[] ids = references.of(index);
     if (countLost(ids) > 0) {
       throw new IOException(
@@ -210,6 +215,14 @@ public final class RepositoryRun implements BackupTarget, AutoCloseable {
   private void note(Collection<ObjectName> uploaded) {
     listed = listed.with(uploaded, Set.of());
     uploadedBytes += uploaded.stream().mapToLong(ObjectName::bytes).sum();
+  }
+
+  private void noteUnreadable() {
+    Set<ObjectName> damaged =
+        Stream.concat(catalog.check().damaged().stream(), chunks.unreadable().stream())
+            .filter(listed::isIntact)
+            .collect(Collectors.toSet());
+    catalog = catalog.with(catalog.check().withDamaged(damaged));
   }
 
   private long countLost(long[] ids) {
@@ -275,18 +288,17 @@ public final class RepositoryRun implements BackupTarget, AutoCloseable {
   @Override
   public void close() {
     listed = listed.with(chunks.stop(), Set.of());
-    Set<ObjectName> damaged =
-        Stream.concat(catalog.check().damaged().stream(), chunks.unreadable().stream())
-            .filter(listed::isIntact)
-            .collect(Collectors.toSet());
-    catalog = catalog.with(catalog.check().withDamaged(damaged));
+    noteUnreadable();
     try {
       cache.retain(catalog);
     } catch (IOException e) {
       LOG.warn("Cannot clean up {}: {}", terms.cache(), FileTrouble.textOf(e));
     }
     try {
-      catalog = catalog.withListing(listing.save(listed, catalog));
+      // After new damage, the next run lists everything.
+      catalog =
+          catalog.withListing(
+              chunks.unreadable().isEmpty() ? listing.save(listed, catalog) : Optional.empty());
     } catch (IOException e) {
       LOG.debug("Cannot record the objects", e);
     }

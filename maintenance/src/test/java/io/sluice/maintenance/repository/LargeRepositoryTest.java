@@ -59,6 +59,10 @@ class LargeRepositoryTest {
 
   @Test
   void requestsFollowTheChangesOnAnyNode() throws IOException {
+    for (int id = 0; id < 3; id++) {
+      node = "node" + id;
+      backUp(0);
+    }
     for (int first = 10; first <= 100; first += 10) {
       node = "node" + first % 3;
       store.listed = 0;
@@ -146,8 +150,46 @@ class LargeRepositoryTest {
   }
 
   @Test
+  void aCopyOfTheStoreIsListed() throws IOException {
+    store.objects.remove(store.names("chunks/").get(CHUNKS - 1));
+    store.location = "elsewhere";
+    assertThat(backUp(0).damage()).contains("1 of the objects");
+  }
+
+  @Test
+  void anOldCatalogIsNotTrusted() throws IOException {
+    try (RepositoryRun failed = begin()) {
+      copy(failed, 1);
+    }
+    byte[] old = store.objects.get("catalog");
+    Map<String, byte[]> indexes = Map.copyOf(store.objects.tailMap("indexes/"));
+    backUp(0);
+    store.objects.putAll(indexes);
+    store.objects.put("catalog", old);
+    backUp(1);
+    assertIntact();
+  }
+
+  @Test
+  void aRunThatMissesAnObjectCompletesNoBackup() throws IOException {
+    RepositoryRun run = begin();
+    try (run) {
+      BackupIndex index = copy(run, 0);
+      StoredFile.Chunk chunk = index.chunks().findFirst().orElseThrow();
+      store.names(repository.key().nameOf(chunk).stem()).forEach(store.objects::remove);
+      assertThatThrownBy(() -> run.chunks().read(chunk, "file")).isInstanceOf(IOException.class);
+      assertThatThrownBy(() -> run.complete(index)).hasMessageContaining("lost or altered");
+    }
+    assertThat(backUp(0).damage()).contains("intact again");
+  }
+
+  @Test
   void theRecordIsNeverNeeded() throws IOException {
     for (int object = 0; object < 2; object++) {
+      node = "other" + object;
+      backUp(0);
+      node = "first";
+      backUp(0);
       node = "other" + object;
       BackupCatalog.Listing listing = new StoredCatalog(repository).require().listing().get();
       store.objects.get((object == 0 ? listing.base() : listing.changes()).toString())[25] ^= 1;

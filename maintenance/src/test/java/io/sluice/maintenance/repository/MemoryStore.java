@@ -27,6 +27,7 @@ final class MemoryStore implements ObjectStore {
   /** How many objects have been listed. */
   int listed;
 
+  String location = "memory";
   boolean ignoresConditions;
   final Set<String> unreadable = new HashSet<>();
 
@@ -90,6 +91,6 @@ final class MemoryStore implements ObjectStore {
 
   @Override
   public String toString() {
-    return "memory";
+    return location;
   }
 }

@@ -2,6 +2,7 @@ package io.sluice.maintenance.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.backup.cost.BackupUsage;
 import io.sluice.maintenance.repository.core.BackupCatalog;
 import io.sluice.maintenance.repository.core.Inventory;
 import io.sluice.maintenance.repository.core.ObjectName;
@@ -13,6 +14,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +27,7 @@ class RegularCheckTest {
   private static final long FEBRUARY_MS = Instant.parse("2027-02-01T00:00:00Z").toEpochMilli();
   private static final long BUDGET = 1L << 30;
 
-  private final Inventory inventory =
+  private Inventory inventory =
       new Inventory(
           LongStream.range(0, 1_024)
               .mapToObj(id -> new ObjectName(ObjectName.Kind.CHUNK, id, 0, 1, OBJECT_BYTES))
@@ -72,13 +74,34 @@ class RegularCheckTest {
     var small =
         new Inventory(
             inventory.objects().stream().map(name -> name.writtenBy(1, 100)).toList(), Set.of());
-    assertThat(check(BUDGET).choose(small, progress, FEBRUARY_MS).objects()).hasSize(100);
+    assertThat(check(BUDGET).choose(small, progress, true, FEBRUARY_MS).objects()).hasSize(100);
   }
 
   @Test
-  void damagedObjectsStayWithinTheBudget() {
-    progress = progress.withDamaged(Set.copyOf(inventory.objects()));
-    assertThat(next(4 * OBJECT_BYTES, FEBRUARY_MS).bytes()).isEqualTo(4 * OBJECT_BYTES);
+  void neitherNewIndexesNorLastingDamageKeepTheCheckFromTheChunks() {
+    Set<ObjectName> damaged =
+        LongStream.range(-8, 0)
+            .mapToObj(id -> new ObjectName(ObjectName.Kind.CHUNK, id, 0, 1, 256 << 10))
+            .collect(Collectors.toSet());
+    Inventory chunks = inventory.with(damaged, Set.of());
+    var index = new ObjectName(ObjectName.Kind.INDEX, 2, 0, 2, OBJECT_BYTES);
+    progress =
+        new BackupCatalog.Check(0, index, damaged, FEBRUARY_MS, new BackupUsage(0, 0, 0, 16 << 20));
+    Set<ObjectName> verified = new HashSet<>();
+    for (int hour = 0; hour < 28 * 24; hour++) {
+      inventory =
+          chunks.with(
+              LongStream.rangeClosed(hour + 1, hour + 3)
+                  .mapToObj(id -> new ObjectName(ObjectName.Kind.INDEX, id, 0, id, OBJECT_BYTES))
+                  .toList(),
+              Set.of());
+      progress = progress.withDamaged(damaged);
+      verified.addAll(next(BUDGET, FEBRUARY_MS + hour * HOUR_MS).objects());
+    }
+    assertThat(verified)
+        .filteredOn(name -> name.kind() == ObjectName.Kind.CHUNK)
+        .hasSizeGreaterThan(100);
+    assertThat(progress.used().checkedBytes()).isLessThanOrEqualTo(BUDGET);
   }
 
   private static RegularCheck check(long monthlyBytes) {
@@ -86,7 +109,7 @@ class RegularCheckTest {
   }
 
   private RegularCheck.Share next(long monthlyBytes, long nowMs) {
-    RegularCheck.Share share = check(monthlyBytes).choose(inventory, progress, nowMs);
+    RegularCheck.Share share = check(monthlyBytes).choose(inventory, progress, true, nowMs);
     progress = share.verifiedAt(nowMs, Set.of());
     return share;
   }

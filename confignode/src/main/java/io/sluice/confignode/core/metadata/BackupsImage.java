@@ -23,6 +23,7 @@ public record BackupsImage(
    * @param soundRound the latest round whose backup has no corrupt file
    * @param access a fingerprint of its target and of who had access when it began
    * @param damage what it has found wrong in the target; empty for nothing
+   * @param target the value of backup_target; empty if version 0.5.0 was among the nodes
    * @param holder the node whose home directory contains the target; normally empty
    */
   public record Completed(
@@ -35,6 +36,7 @@ public record BackupsImage(
       long uploadedBytes,
       String damage,
       BackupCost cost,
+      String target,
       String holder) {}
 
   public boolean isScheduled() {
@@ -49,6 +51,12 @@ public record BackupsImage(
   /** Returns whether this is a restored copy that has yet to continue the scheduled backups. */
   public boolean awaitsTakeOver() {
     return restore.isPresent() && isScheduled() && last.isEmpty();
+  }
+
+  /** Returns the last backup, unless it is known to be in another target than the present one. */
+  public Optional<Completed> lastIn(String target) {
+    return last.filter(
+        backup -> target.isEmpty() || backup.target.isEmpty() || backup.target.equals(target));
   }
 
   public long completed() {

@@ -25,7 +25,7 @@ class BackupScheduleTest {
           1,
           1,
           Optional.of(
-              new BackupsImage.Completed(1, 1, 1, 0, ACCESS, 0, 0, "", BackupCost.NONE, "")),
+              new BackupsImage.Completed(1, 1, 1, 0, ACCESS, 0, 0, "", BackupCost.NONE, "", "")),
           "");
 
   @Test

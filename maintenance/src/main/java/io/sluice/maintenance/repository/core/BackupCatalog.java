@@ -87,6 +87,12 @@ public record BackupCatalog(
     return listing.filter(recorded -> recorded.changes.run() == run);
   }
 
+  /** Returns false if an index is lost, or if somebody has put back an old catalog. */
+  public boolean agreesWith(Inventory indexes) {
+    return indexes().stream().allMatch(indexes::hasIndex)
+        && indexes.objects().stream().allMatch(name -> name.run() <= run);
+  }
+
   public BackupCatalog withListing(Optional<Listing> recorded) {
     return new BackupCatalog(owner, run, sweptTo, backups, pending, check, recorded);
   }

@@ -132,11 +132,15 @@ public final class Inventory {
         .isPresent();
   }
 
-  /** Returns all objects in cyclic order, beginning after {@code last}. */
+  /**
+   * Returns all objects in descending cyclic order, beginning below {@code last}. New indexes thus
+   * appear behind a check that goes through them, and cannot keep it from the chunks.
+   */
   public Stream<ObjectName> after(ObjectName last) {
-    int first = countUpTo(last);
-    return IntStream.range(0, objects.size())
-        .mapToObj(step -> objects.get((first + step) % objects.size()));
+    int found = Collections.binarySearch(objects, last);
+    int below = found < 0 ? -found - 1 : found;
+    return IntStream.rangeClosed(1, objects.size())
+        .mapToObj(step -> objects.get(Math.floorMod(below - step, objects.size())));
   }
 
   private Optional<ObjectName> floor(ObjectName name) {

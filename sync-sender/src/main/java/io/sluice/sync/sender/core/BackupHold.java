@@ -49,8 +49,9 @@ public record BackupHold(
    * pipe's positions worthless.
    */
   public boolean isOutdatedBy(BackupRounds now) {
-    // While a round is being announced, the nodes of a receiver report different ones.
-    return !now.history().equals(rounds.history()) || now.begun() < rounds.completed();
+    // A node can be late to learn that a round is complete, but then it knows no later one.
+    return !now.history().equals(rounds.history())
+        || (now.completed() < rounds.completed() && now.begun() != rounds.completed());
   }
 
   /**

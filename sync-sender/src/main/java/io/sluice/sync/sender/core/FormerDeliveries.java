@@ -49,6 +49,6 @@ public record FormerDeliveries(int revision, long round, Map<UUID, Long> backedU
   Optional<FormerDeliveries> after(BackupRounds now) {
     return !lost && now.completed() > round
         ? Optional.empty()
-        : Optional.of(round == UNKNOWN ? inRound(now.begun()) : this);
+        : Optional.of(inRound(Math.min(round, now.begun())));
   }
 }

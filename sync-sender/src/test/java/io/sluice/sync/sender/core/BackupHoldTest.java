@@ -120,4 +120,13 @@ class BackupHoldTest {
                 .map(FormerDeliveries::lost))
         .contains(true);
   }
+
+  @Test
+  void aReceiverFromADiskImageIsRecognizedWhileItsAttemptsFail() {
+    UUID cloud = new UUID(0, 1);
+    BackupHold hold = BackupHold.EXPECTED.after(new BackupRounds(cloud, 5, 5), 0, Map.of());
+    assertThat(hold.isOutdatedBy(new BackupRounds(cloud, 5, 2))).isFalse();
+    assertThat(hold.isOutdatedBy(new BackupRounds(cloud, 3, 2))).isTrue();
+    assertThat(hold.isOutdatedBy(new BackupRounds(cloud, 6, 2))).isTrue();
+  }
 }
