@@ -242,12 +242,12 @@ final class S3Store implements ObjectStore {
     while (cause.getCause() != null && !(cause instanceof IOException)) {
       cause = cause.getCause();
     }
-    String reason =
-        cause.getClass().getSimpleName()
-            + (cause instanceof IOException ? ": " + cause.getMessage() : "");
     if (cause instanceof XMLStreamException) {
       return "the answer of the store is incomplete or invalid";
     }
+    String reason =
+        cause.getClass().getSimpleName()
+            + (cause instanceof IOException ? ": " + cause.getMessage() : "");
     if (cause instanceof SSLException && cause.getCause() instanceof CertificateException) {
       return "its certificate is not accepted (%s). For a private authority, set AWS_CA_BUNDLE"
           .formatted(reason);

@@ -13,7 +13,6 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Replaces the damaged objects of complete backups, from their stripes and index copies. */
 final class BackupRepair {
@@ -95,7 +94,7 @@ final class BackupRepair {
       Collection<ObjectName> rebuilt = chunks.uploaded();
       replacedObjects += rebuilt.size();
       uploaded.addAll(rebuilt);
-      inventory = inventory.with(rebuilt, Set.of());
+      inventory = inventory.with(rebuilt);
     }
   }
 

@@ -58,7 +58,7 @@ final class RecordedListing {
       if (chunks.isPresent() && agreesWithStore(chunks.get(), found.run(), share)) {
         Inventory indexes = repository.list(List.of(ObjectName.INDEXES));
         if (found.agreesWith(indexes)) {
-          return chunks.get().with(indexes.objects(), indexes.damaged());
+          return chunks.get().with(indexes.objects()).withDamaged(indexes.damaged());
         }
       }
     }
@@ -83,7 +83,8 @@ final class RecordedListing {
     Set<ObjectName> removed = new HashSet<>(readNames(changes.get()));
     List<ObjectName> added = readNames(changes.get());
     Set<ObjectName> damaged = new HashSet<>(readNames(changes.get()));
-    return Optional.of(chunks.only(name -> !removed.contains(name)).with(added, damaged));
+    return Optional.of(
+        chunks.only(name -> !removed.contains(name)).with(added).withDamaged(damaged));
   }
 
   private Optional<ByteBuffer> contentOf(ObjectName name) {
@@ -106,22 +107,20 @@ final class RecordedListing {
     if (chunks.objects().size() <= ListingSample.PAGE_OBJECTS) {
       return Optional.empty();
     }
-    Optional<Base> usable =
-        base.filter(known -> objects.isIntact(known.name))
-            .filter(known -> !catalog.check().damaged().contains(known.name))
-            .filter(known -> isNear(known.chunks, chunks));
-    Base chosen =
-        usable.isPresent() ? usable.get() : new Base(write(List.of(chunks.objects()), run), chunks);
-    ObjectName changes =
-        write(
-            List.of(chosen.chunks.beyond(chunks), chunks.beyond(chosen.chunks), chunks.damaged()),
-            run);
-    return Optional.of(new BackupCatalog.Listing(chosen.name, changes));
-  }
-
-  private static boolean isNear(Inventory before, Inventory now) {
-    int changed = before.beyond(now).size() + now.beyond(before).size();
-    return changed <= before.objects().size() / CHANGED_PART_MAX;
+    if (base.isPresent()
+        && objects.withDamaged(catalog.check().damaged()).isIntact(base.get().name)) {
+      Inventory before = base.get().chunks;
+      List<ObjectName> removed = before.beyond(chunks);
+      List<ObjectName> added = chunks.beyond(before);
+      if (removed.size() + added.size() <= before.objects().size() / CHANGED_PART_MAX) {
+        ObjectName changes = write(List.of(removed, added, chunks.damaged()), run);
+        return Optional.of(new BackupCatalog.Listing(base.get().name, changes));
+      }
+    }
+    return Optional.of(
+        new BackupCatalog.Listing(
+            write(List.of(chunks.objects()), run),
+            write(List.of(List.of(), List.of(), chunks.damaged()), run)));
   }
 
   private ObjectName write(List<Collection<ObjectName>> lists, long run) throws IOException {

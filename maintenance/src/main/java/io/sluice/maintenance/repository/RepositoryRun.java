@@ -130,7 +130,7 @@ public final class RepositoryRun implements BackupTarget, AutoCloseable {
 
   /** Returns the objects with all damage that is known. */
   private Inventory inventory() {
-    return listed.with(List.of(), catalog.check().damaged());
+    return listed.withDamaged(catalog.check().damaged());
   }
 
   private void noteLoss(long objects) {
@@ -213,7 +213,7 @@ public final class RepositoryRun implements BackupTarget, AutoCloseable {
   }
 
   private void note(Collection<ObjectName> uploaded) {
-    listed = listed.with(uploaded, Set.of());
+    listed = listed.with(uploaded);
     uploadedBytes += uploaded.stream().mapToLong(ObjectName::bytes).sum();
   }
 
@@ -287,7 +287,7 @@ public final class RepositoryRun implements BackupTarget, AutoCloseable {
   /** Records the state, also after a failure. If that fails, the next run lists all objects. */
   @Override
   public void close() {
-    listed = listed.with(chunks.stop(), Set.of());
+    listed = listed.with(chunks.stop());
     noteUnreadable();
     try {
       cache.retain(catalog);

@@ -65,9 +65,9 @@ final class RunIndexes {
       index = patched(name, inventory, known);
     }
     if (index.isEmpty()) {
-      Optional<byte[]> content = repository.readEither(name);
-      content.ifPresent(bytes -> cache.put(LocalCache.Kind.CONTENT, name, bytes));
-      index = repository.parse(name, content);
+      index =
+          repository.parse(
+              name, cache.get(LocalCache.Kind.CONTENT, name, () -> repository.readEither(name)));
     }
     return index.map(found -> new Named(name, found));
   }

@@ -83,7 +83,7 @@ class RegularCheckTest {
         LongStream.range(-8, 0)
             .mapToObj(id -> new ObjectName(ObjectName.Kind.CHUNK, id, 0, 1, 256 << 10))
             .collect(Collectors.toSet());
-    Inventory chunks = inventory.with(damaged, Set.of());
+    Inventory chunks = inventory.with(damaged);
     var index = new ObjectName(ObjectName.Kind.INDEX, 2, 0, 2, OBJECT_BYTES);
     progress =
         new BackupCatalog.Check(0, index, damaged, FEBRUARY_MS, new BackupUsage(0, 0, 0, 16 << 20));
@@ -93,8 +93,7 @@ class RegularCheckTest {
           chunks.with(
               LongStream.rangeClosed(hour + 1, hour + 3)
                   .mapToObj(id -> new ObjectName(ObjectName.Kind.INDEX, id, 0, id, OBJECT_BYTES))
-                  .toList(),
-              Set.of());
+                  .toList());
       progress = progress.withDamaged(damaged);
       verified.addAll(next(BUDGET, FEBRUARY_MS + hour * HOUR_MS).objects());
     }

@@ -22,18 +22,22 @@ public final class Inventory {
   private final Set<ObjectName> damaged;
 
   public Inventory(Collection<ObjectName> objects, Set<ObjectName> damaged) {
-    this.objects = objects.stream().sorted().distinct().toList();
-    this.damaged = Set.copyOf(damaged);
+    this(objects.stream().sorted().distinct().toList(), damaged.stream());
   }
 
-  /**
-   * Returns this inventory with further objects, and with further ones that are known to be
-   * damaged.
-   */
-  public Inventory with(Collection<ObjectName> added, Set<ObjectName> alsoDamaged) {
-    return new Inventory(
-        Stream.concat(objects.stream(), added.stream()).toList(),
-        Stream.concat(damaged.stream(), alsoDamaged.stream()).collect(Collectors.toSet()));
+  private Inventory(List<ObjectName> sorted, Stream<ObjectName> damaged) {
+    this.objects = sorted;
+    this.damaged = damaged.collect(Collectors.toUnmodifiableSet());
+  }
+
+  /** Returns this inventory with further objects. */
+  public Inventory with(Collection<ObjectName> added) {
+    return new Inventory(Stream.concat(objects.stream(), added.stream()).toList(), damaged);
+  }
+
+  /** Returns this inventory with further objects marked as damaged. */
+  public Inventory withDamaged(Set<ObjectName> found) {
+    return new Inventory(objects, Stream.concat(damaged.stream(), found.stream()));
   }
 
   /** Returns all objects in ascending order. */
@@ -44,8 +48,7 @@ public final class Inventory {
   /** Returns the objects that fulfill a condition. */
   public Inventory only(Predicate<ObjectName> selected) {
     return new Inventory(
-        objects.stream().filter(selected).toList(),
-        damaged.stream().filter(selected).collect(Collectors.toSet()));
+        objects.stream().filter(selected).toList(), damaged.stream().filter(selected));
   }
 
   public Set<ObjectName> damaged() {

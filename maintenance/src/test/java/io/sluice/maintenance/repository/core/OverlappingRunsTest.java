@@ -113,7 +113,7 @@ class OverlappingRunsTest {
               chunks ->
                   ListingSample.of(0, seen.run(), 0)
                       .agrees(chunks, all.only(OverlappingRunsTest::isChunk)))
-          .map(chunks -> all.only(name -> !isChunk(name)).with(chunks.objects(), Set.of()))
+          .map(chunks -> all.only(name -> !isChunk(name)).with(chunks.objects()))
           .orElse(all);
     }
 
@@ -148,7 +148,7 @@ class OverlappingRunsTest {
 
     void put(ObjectName name) {
       objects.add(name);
-      inventory = inventory.with(List.of(name), Set.of());
+      inventory = inventory.with(List.of(name));
     }
 
     void commit(BackupCatalog next) {
