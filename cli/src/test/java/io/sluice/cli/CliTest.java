@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.cli.server.FakeServer;
 import io.sluice.cli.server.FakeTable;
+import io.sluice.common.net.FreePorts;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -216,10 +217,7 @@ class CliTest {
 
   @Test
   void anUnreachableServerIsOneLine() throws Exception {
-    int port;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
+    int port = FreePorts.reserve();
 
     assertThat(console.run("-p", String.valueOf(port), "-e", "flush")).isEqualTo(1);
 

@@ -3,6 +3,7 @@ package io.sluice.confignode;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.credential.Verifier;
+import io.sluice.common.net.FreePorts;
 import io.sluice.common.net.InternalServer;
 import io.sluice.common.node.NodeConfiguration;
 import io.sluice.common.node.NodeFault;
@@ -250,11 +251,13 @@ public final class ConfigNode implements AutoCloseable {
   /** The port of the options, else the one kept, else a free one; checked to be free. */
   private int raftPort(Optional<NodeIdentity> known) throws IOException {
     int wanted =
-        options.raftPort() != 0 ? options.raftPort() : known.map(NodeIdentity::raftPort).orElse(0);
+        options.raftPort() != 0
+            ? options.raftPort()
+            : known.isPresent() ? known.get().raftPort() : FreePorts.reserve();
     try (ServerSocket probe = new ServerSocket()) {
       probe.setReuseAddress(true);
       probe.bind(new InetSocketAddress(InetAddress.getByName(options.host()), wanted));
-      return probe.getLocalPort();
+      return wanted;
     } catch (IOException e) {
       throw new IOException(
           "cannot listen on " + options.host() + ":" + wanted + ": " + e.getMessage(), e);

@@ -74,6 +74,22 @@ public record ConfigNodeOptions(
         tls);
   }
 
+  ConfigNodeOptions withRaftPort(int newRaftPort) {
+    return new ConfigNodeOptions(
+        folder,
+        clusterName,
+        host,
+        internalPort,
+        newRaftPort,
+        seeds,
+        seriesSlotNum,
+        precision,
+        dataReplicationFactor,
+        diskSpaceWarningThreshold,
+        tuning,
+        tls);
+  }
+
   public ConfigNodeOptions withTuning(Tuning newTuning) {
     return new ConfigNodeOptions(
         folder,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.config.HostPort;
+import io.sluice.common.net.FreePorts;
 import io.sluice.common.rpc.PipeSinkInfo;
 import java.io.BufferedReader;
 import java.io.File;
@@ -17,6 +18,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.apache.thrift.TException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +35,14 @@ class ConfigNodeKillTest {
   private Process process;
   private int port;
 
+  /** Reserved by this process, because a killed process loses its reservations. */
+  private int raftPort;
+
+  @BeforeEach
+  void reserveRaftPort() throws IOException {
+    raftPort = FreePorts.reserve();
+  }
+
   private void start() throws IOException {
     process =
         new ProcessBuilder(
@@ -43,7 +53,8 @@ class ConfigNodeKillTest {
                 "-cp",
                 System.getProperty("java.class.path"),
                 FoundingProcess.class.getName(),
-                folder.resolve("cn").toString())
+                folder.resolve("cn").toString(),
+                String.valueOf(raftPort))
             .redirectError(new File(folder.toFile(), "stderr"))
             .start();
     BufferedReader out = new BufferedReader(new InputStreamReader(process.getInputStream()));

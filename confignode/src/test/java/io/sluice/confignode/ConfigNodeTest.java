@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.common.continuous.QueryProgress;
 import io.sluice.common.feature.FeatureLevels;
-import io.sluice.common.net.NodeTls;
+import io.sluice.common.net.FreePorts;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.CatalogResp;
 import io.sluice.common.rpc.ClusterStateResp;
@@ -21,10 +21,8 @@ import io.sluice.common.rpc.RegisterDataNodeResp;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.rpc.TemplateInfo;
 import io.sluice.common.rpc.TemplateMeasurement;
-import io.sluice.common.time.TimePrecision;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -358,28 +356,12 @@ class ConfigNodeTest {
 
   @Test
   void aRestartedNodeMayHaveAnotherRaftPort() throws Exception {
-    int port;
     try (ConfigNode node = started(initialMember());
         TestClient client = new TestClient(node.internal())) {
       assertThat(client.createSink("s").getCode()).isEqualTo(200);
     }
-    try (ServerSocket free = new ServerSocket(0)) {
-      port = free.getLocalPort();
-    }
-    ConfigNodeOptions moved =
-        new ConfigNodeOptions(
-            folder.resolve("cn"),
-            "edge",
-            "127.0.0.1",
-            0,
-            port,
-            List.of(),
-            10_000,
-            TimePrecision.MILLISECOND,
-            1,
-            0.05,
-            Tunings.ALONE,
-            NodeTls.OFF);
+    int port = FreePorts.reserve();
+    ConfigNodeOptions moved = initialMember().withRaftPort(port).withTuning(Tunings.ALONE);
     try (ConfigNode node = started(moved);
         TestClient client = new TestClient(node.internal())) {
       await()

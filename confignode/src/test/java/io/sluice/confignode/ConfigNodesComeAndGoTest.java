@@ -5,12 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.common.file.DurableFiles;
+import io.sluice.common.net.FreePorts;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -171,10 +171,7 @@ class ConfigNodesComeAndGoTest {
     ConfigNode follower = nodes.stream().filter(n -> !leads(n)).findFirst().orElseThrow();
     int id = follower.nodeId();
     end(follower);
-    int port;
-    try (ServerSocket free = new ServerSocket(0)) {
-      port = free.getLocalPort();
-    }
+    int port = FreePorts.reserve();
     ConfigNode moved = start(List.of("a", "b", "c").get(id), port);
     await()
         .atMost(LONG)
@@ -210,10 +207,7 @@ class ConfigNodesComeAndGoTest {
         .atMost(LONG)
         .ignoreExceptions()
         .untilAsserted(() -> copy(folder.resolve(name), folder.resolve("copy")));
-    int port;
-    try (ServerSocket free = new ServerSocket(0)) {
-      port = free.getLocalPort();
-    }
+    int port = FreePorts.reserve();
     ConfigNode copy = start("copy", port);
     await().atMost(LONG).until(() -> refusals.containsKey("copy"));
     assertThat(refusals.get("copy"))

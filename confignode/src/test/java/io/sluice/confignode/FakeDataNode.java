@@ -2,6 +2,7 @@ package io.sluice.confignode;
 
 import io.sluice.common.continuous.QueryProgress;
 import io.sluice.common.feature.FeatureLevels;
+import io.sluice.common.net.FreePorts;
 import io.sluice.common.net.InternalServer;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.rpc.ChangeRegionMembersReq;
@@ -26,11 +27,8 @@ import io.sluice.common.rpc.PipeTable;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.rpc.VariablesResp;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -79,9 +77,6 @@ final class FakeDataNode implements AutoCloseable {
   private volatile InternalServer server;
   private final int port;
 
-  /** Bound to the port, and not listening: no neighbour is given it while the node is killed. */
-  private Socket whileKilled = new Socket();
-
   private final FakeReplicas groups;
   volatile long processId = 1;
 
@@ -98,8 +93,8 @@ final class FakeDataNode implements AutoCloseable {
   /** {@code groups} are shared by those that hold replicas of the same regions. */
   FakeDataNode(FakeReplicas groups) throws IOException {
     this.groups = groups;
-    server = serve(0);
-    port = server.port();
+    port = FreePorts.reserve();
+    server = serve(port);
   }
 
   static FakeDataNode atLevel(int featureLevel) throws IOException {
@@ -316,13 +311,9 @@ final class FakeDataNode implements AutoCloseable {
   void kill() throws IOException {
     groups.died(id);
     server.close();
-    whileKilled = new Socket();
-    whileKilled.setReuseAddress(true);
-    whileKilled.bind(new InetSocketAddress("127.0.0.1", port));
   }
 
   void comeBack() throws IOException {
-    whileKilled.close();
     server = serve(port);
     groups.cameBack(id);
   }
@@ -335,10 +326,5 @@ final class FakeDataNode implements AutoCloseable {
       }
     }
     server.close();
-    try {
-      whileKilled.close();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

@@ -11,6 +11,7 @@ final class FoundingProcess {
     ConfigNode node =
         new ConfigNode(
             ConfigNodeOptions.initialMember(Path.of(arguments[0]), "edge")
+                .withRaftPort(Integer.parseInt(arguments[1]))
                 .withTuning(Tunings.ALONE),
             new SimpleMeterRegistry());
     node.start();

@@ -35,6 +35,16 @@ class NodeFolderTest {
         .withMessageContainingAll("metadata log", "is missing", "from a backup");
   }
 
+  /** Linux assigns the ports from 32768 upward to any process, also while the node is stopped. */
+  @Test
+  void chosenRaftPortIsBelowTheEphemeralRange() throws Exception {
+    startAndStop();
+
+    try (var node = new NodeFolder(folder)) {
+      assertThat(node.identity().orElseThrow().raftPort()).isBetween(1024, 32_767);
+    }
+  }
+
   @Test
   void onlyAnUnconfirmedClusterIsDiscarded(@TempDir Path directory) throws IOException {
     var identity = new NodeFolder.NodeIdentity(new UUID(1, 1), "cloud", 0, 1);

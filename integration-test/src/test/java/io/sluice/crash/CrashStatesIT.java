@@ -3,10 +3,10 @@ package io.sluice.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import io.sluice.common.net.FreePorts;
 import io.sluice.crash.CrashState.Machine;
 import io.sluice.crash.disk.RecordedDisk;
 import io.sluice.it.Build;
-import io.sluice.tools.local.FreePorts;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

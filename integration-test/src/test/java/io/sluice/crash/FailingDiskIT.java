@@ -2,8 +2,8 @@ package io.sluice.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.net.FreePorts;
 import io.sluice.crash.disk.DiskEvent;
-import io.sluice.tools.local.FreePorts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

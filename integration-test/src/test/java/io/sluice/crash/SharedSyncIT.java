@@ -2,11 +2,11 @@ package io.sluice.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.net.FreePorts;
 import io.sluice.crash.disk.DiskEvent;
 import io.sluice.crash.disk.RecordedDisk;
 import io.sluice.crash.disk.RecordedDisk.NameOrder;
 import io.sluice.it.Sql;
-import io.sluice.tools.local.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;

@@ -1,10 +1,10 @@
 package io.sluice.failover;
 
+import io.sluice.common.net.FreePorts;
 import io.sluice.common.net.InternalClients;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.rpc.ConfigNodeService;
 import io.sluice.common.rpc.Endpoint;
-import io.sluice.tools.local.FreePorts;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;

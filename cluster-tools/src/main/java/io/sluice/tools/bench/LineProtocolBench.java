@@ -1,7 +1,7 @@
 package io.sluice.tools.bench;
 
+import io.sluice.common.net.FreePorts;
 import io.sluice.tools.figures.Figures;
-import io.sluice.tools.local.FreePorts;
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
 import io.sluice.tools.local.ScratchFolder;

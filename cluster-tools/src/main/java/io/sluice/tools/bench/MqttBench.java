@@ -1,6 +1,6 @@
 package io.sluice.tools.bench;
 
-import io.sluice.tools.local.FreePorts;
+import io.sluice.common.net.FreePorts;
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
 import io.sluice.tools.local.ScratchFolder;

@@ -2,7 +2,7 @@ package io.sluice.tools.demo;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.sluice.tools.local.FreePorts;
+import io.sluice.common.net.FreePorts;
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
 import io.sluice.tools.local.SimulatedPlc;

@@ -1,5 +1,6 @@
 package io.sluice.tools.local;
 
+import io.sluice.common.net.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.sluice.common.net.FreePorts;
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
 import java.io.IOException;
@@ -50,7 +51,7 @@ class ProxyNetworkTest {
     here = cluster.addConfigNode();
     there = cluster.addConfigNode();
     server = new ServerSocket();
-    server.bind(new InetSocketAddress(there.place().address(), 0));
+    server.bind(new InetSocketAddress(there.place().address(), FreePorts.reserve()));
     server.setSoTimeout(ANSWER_MS_MAX);
     way = addressOf(there, here);
     there.place().opens(List.of(server.getLocalPort()));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.config.HostPort;
+import io.sluice.common.net.FreePorts;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.raft.StalledFollower;
 import io.sluice.common.raft.log.CorruptLogException;
@@ -15,7 +16,6 @@ import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.core.metadata.PipeSink;
 import io.sluice.confignode.format.Proposal;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,9 +48,7 @@ class MetadataGroupTest {
       };
 
   private static HostPort freeAddress() throws IOException {
-    try (ServerSocket free = new ServerSocket(0)) {
-      return new HostPort("127.0.0.1", free.getLocalPort());
-    }
+    return new HostPort("127.0.0.1", FreePorts.reserve());
   }
 
   private MetadataGroup member(int id, String directory, HostPort address) throws IOException {

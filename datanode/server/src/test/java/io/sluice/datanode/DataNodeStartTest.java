@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.Patience;
 import io.sluice.common.config.Settings;
+import io.sluice.common.net.FreePorts;
 import io.sluice.common.net.InternalServer;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.node.Reconfiguration;
@@ -12,9 +13,6 @@ import io.sluice.common.rpc.ConfigNodeService;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.datanode.membership.FakeConfigNode;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.UUID;
@@ -79,22 +77,14 @@ class DataNodeStartTest {
   }
 
   private Settings settings(int configNodePort) throws Exception {
-    try (ServerSocket client = unusedPort();
-        ServerSocket internal = unusedPort();
-        ServerSocket raft = unusedPort()) {
-      return Settings.read(
-          folder,
-          folder,
-          Map.of(
-              "SLUICE_dn_target_config_node_list", "127.0.0.1:" + configNodePort,
-              "SLUICE_dn_rpc_port", String.valueOf(client.getLocalPort()),
-              "SLUICE_dn_internal_port", String.valueOf(internal.getLocalPort()),
-              "SLUICE_dn_data_region_consensus_port", String.valueOf(raft.getLocalPort()),
-              "SLUICE_dn_metric_prometheus_reporter_port", "0"));
-    }
-  }
-
-  private static ServerSocket unusedPort() throws IOException {
-    return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+    return Settings.read(
+        folder,
+        folder,
+        Map.of(
+            "SLUICE_dn_target_config_node_list", "127.0.0.1:" + configNodePort,
+            "SLUICE_dn_rpc_port", String.valueOf(FreePorts.reserve()),
+            "SLUICE_dn_internal_port", String.valueOf(FreePorts.reserve()),
+            "SLUICE_dn_data_region_consensus_port", String.valueOf(FreePorts.reserve()),
+            "SLUICE_dn_metric_prometheus_reporter_port", "0"));
   }
 }

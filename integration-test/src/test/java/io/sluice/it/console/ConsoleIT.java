@@ -3,9 +3,9 @@ package io.sluice.it.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.net.FreePorts;
 import io.sluice.it.TestClusters;
 import io.sluice.tools.demo.LiveFleet;
-import io.sluice.tools.local.FreePorts;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;

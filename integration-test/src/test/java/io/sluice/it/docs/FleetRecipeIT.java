@@ -3,10 +3,10 @@ package io.sluice.it.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.common.net.FreePorts;
 import io.sluice.it.Build;
 import io.sluice.it.TestClusters;
 import io.sluice.it.mqtt.Mosquitto;
-import io.sluice.tools.local.FreePorts;
 import io.sluice.tools.local.LocalNode;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,9 +3,9 @@ package io.sluice.it.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.Patience;
+import io.sluice.common.net.FreePorts;
 import io.sluice.it.Sql;
 import io.sluice.it.TestClusters;
-import io.sluice.tools.local.FreePorts;
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
 import java.net.URI;

@@ -8,12 +8,12 @@ import static io.sluice.it.ExternalProgram.SOFFICE;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.net.FreePorts;
 import io.sluice.common.tls.TestAuthority;
 import io.sluice.it.Build;
 import io.sluice.it.ExternalProgram;
 import io.sluice.it.Sql;
 import io.sluice.it.TestClusters;
-import io.sluice.tools.local.FreePorts;
 import io.sluice.tools.local.LocalNode;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,9 +3,9 @@ package io.sluice.it.input;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.common.net.FreePorts;
 import io.sluice.it.Sql;
 import io.sluice.it.TestClusters;
-import io.sluice.tools.local.FreePorts;
 import io.sluice.tools.local.LocalNode;
 import java.time.Duration;
 import java.util.List;

@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.common.net.FreePorts;
 import io.sluice.common.tls.TestAuthority;
 import io.sluice.it.Meters;
 import io.sluice.it.Sql;
 import io.sluice.it.TestClusters;
-import io.sluice.tools.local.FreePorts;
 import io.sluice.tools.local.LocalNode;
 import io.sluice.tools.mqtt.MqttPublisher;
 import java.io.IOException;

@@ -2,11 +2,11 @@ package io.sluice.it.opcua;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.net.FreePorts;
 import io.sluice.it.ExternalProgram;
 import io.sluice.it.Sql;
 import io.sluice.it.TestClusters;
 import io.sluice.it.pipe.JoinableCloud;
-import io.sluice.tools.local.FreePorts;
 import io.sluice.tools.local.LocalNode;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,13 +3,13 @@ package io.sluice.it.pipe;
 import static io.sluice.it.pipe.EdgeAndCloud.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.net.FreePorts;
 import io.sluice.common.tls.TestAuthority;
 import io.sluice.it.ExternalProgram;
 import io.sluice.it.Meters;
 import io.sluice.it.Sql;
 import io.sluice.it.StoredText;
 import io.sluice.it.TestClusters;
-import io.sluice.tools.local.FreePorts;
 import io.sluice.tools.local.LocalNode;
 import java.io.IOException;
 import java.nio.file.Files;

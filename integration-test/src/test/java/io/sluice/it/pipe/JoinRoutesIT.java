@@ -4,11 +4,11 @@ import static io.sluice.it.pipe.NodeStatements.eventually;
 import static io.sluice.it.pipe.NodeStatements.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.net.FreePorts;
 import io.sluice.common.tls.TestAuthority;
 import io.sluice.it.Build;
 import io.sluice.it.ExternalProgram;
 import io.sluice.it.TestClusters;
-import io.sluice.tools.local.FreePorts;
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
 import java.io.IOException;

@@ -7,13 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.sluice.common.net.FreePorts;
 import io.sluice.common.problem.Finding;
 import io.sluice.common.problem.ProblemCode;
 import io.sluice.it.ExternalProgram;
 import io.sluice.it.Sql;
 import io.sluice.it.TestClusters;
 import io.sluice.tools.bench.SimulatedSender;
-import io.sluice.tools.local.FreePorts;
 import io.sluice.tools.local.LocalNode;
 import java.io.IOException;
 import java.io.InputStream;

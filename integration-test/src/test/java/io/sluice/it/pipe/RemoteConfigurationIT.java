@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.common.net.FreePorts;
 import io.sluice.it.Sql;
 import io.sluice.it.TestClusters;
-import io.sluice.tools.local.FreePorts;
 import io.sluice.tools.local.LocalNode;
 import io.sluice.tools.mqtt.MqttPublisher;
 import java.net.InetSocketAddress;

@@ -1,7 +1,7 @@
 package io.sluice.tools.storm.cluster;
 
 import io.sluice.common.file.ChecksummedText;
-import io.sluice.tools.local.FreePorts;
+import io.sluice.common.net.FreePorts;
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
 import io.sluice.tools.local.Place;

@@ -1,6 +1,7 @@
 package io.sluice.datanode.loopback;
 
 import io.sluice.common.Patience;
+import io.sluice.common.net.FreePorts;
 import io.sluice.common.net.InternalServer;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.node.NodeConfiguration;
@@ -149,7 +150,11 @@ public abstract class LoopbackNode {
                 MonotonicClock.SYSTEM));
     server =
         new InternalServer(
-            "datanode", "127.0.0.1", 0, NodeTls.OFF, (in, out) -> processor.process(in, out));
+            "datanode",
+            "127.0.0.1",
+            FreePorts.reserve(),
+            NodeTls.OFF,
+            (in, out) -> processor.process(in, out));
     Endpoint internal = internal();
     ClusterMembership.Joined joined =
         new ClusterMembership(

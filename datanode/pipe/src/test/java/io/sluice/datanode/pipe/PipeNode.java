@@ -11,6 +11,7 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.file.DurableFiles;
+import io.sluice.common.net.FreePorts;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.DatabaseInfo;
@@ -65,11 +66,9 @@ import io.sluice.sync.receiver.port.SenderUsers;
 import io.sluice.sync.sender.config.SyncSenderOptions;
 import io.sluice.sync.sender.port.TlsContexts;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -98,9 +97,6 @@ public final class PipeNode extends LoopbackNode {
   private final int port;
   private Channel listener;
 
-  /** Bound to the port, and not listening: no neighbour is given it while the node is stopped. */
-  private Socket whileAway;
-
   // Each start replaces these.
   private volatile SealedFileReader files;
   private volatile RegionHost host;
@@ -109,8 +105,7 @@ public final class PipeNode extends LoopbackNode {
   private PipeNode(InProcessCluster<?> cluster, int id) throws IOException {
     super(cluster, id);
     loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-    whileAway = bound(0);
-    port = whileAway.getLocalPort();
+    port = FreePorts.reserve();
   }
 
   public static InProcessCluster.NodeFactory<PipeNode> factory(int regionsPerDatabase) {
@@ -187,34 +182,17 @@ public final class PipeNode extends LoopbackNode {
     return new TsFileSealer(SealOptions.DEFAULT);
   }
 
-  /** Retries, since the closed listener's event loop may release the port a moment later. */
-  private void keepPort() {
-    whileAway =
-        await()
-            .atMost(Duration.ofSeconds(30))
-            .pollDelay(Duration.ZERO)
-            .pollInterval(Duration.ofMillis(5))
-            .ignoreExceptionsInstanceOf(BindException.class)
-            .until(() -> bound(port), Socket::isBound);
-  }
-
-  private static Socket bound(int port) throws IOException {
-    Socket socket = new Socket();
-    socket.setReuseAddress(true);
-    socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-    return socket;
-  }
-
-  private void leavePort() {
-    try {
-      whileAway.close();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  /** The event loop of a closed listener may release the port a moment later. */
+  private void awaitReleasedPort() {
+    await()
+        .atMost(Duration.ofSeconds(30))
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofMillis(5))
+        .ignoreExceptionsInstanceOf(BindException.class)
+        .untilAsserted(() -> new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close());
   }
 
   private void listen() {
-    leavePort();
     listener =
         new ServerBootstrap()
             .group(loops)
@@ -234,7 +212,7 @@ public final class PipeNode extends LoopbackNode {
 
   private void stopListening() {
     listener.close().syncUninterruptibly();
-    keepPort();
+    awaitReleasedPort();
   }
 
   @Override
@@ -402,7 +380,6 @@ public final class PipeNode extends LoopbackNode {
   @Override
   protected void close() {
     super.close();
-    leavePort();
     loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
   }
 

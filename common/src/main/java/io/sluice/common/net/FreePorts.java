@@ -1,4 +1,4 @@
-package io.sluice.tools.local;
+package io.sluice.common.net;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -17,9 +17,16 @@ public final class FreePorts implements AutoCloseable {
   private static final int END = 32_000;
   private static final int BLOCK = 100;
 
+  private static final FreePorts OF_PROCESS = new FreePorts();
+
   private final List<ServerSocket> claims = new ArrayList<>();
   private int next;
   private int endOfBlock;
+
+  /** Returns a port that stays reserved until this process ends. */
+  public static int reserve() throws IOException {
+    return OF_PROCESS.take(1).get(0);
+  }
 
   /**
    * Each port is given once.

@@ -1,4 +1,4 @@
-package io.sluice.tools.local;
+package io.sluice.common.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
