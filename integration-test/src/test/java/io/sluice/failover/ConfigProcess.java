@@ -26,12 +26,6 @@ import org.apache.thrift.TException;
 final class ConfigProcess implements AutoCloseable {
   private static final int LOG_LINES_SHOWN = 20;
 
-  /**
-   * Keeps the ports reserved while a process restarts. A node of another cluster that took the port
-   * would refuse the members that still call it.
-   */
-  private static final FreePorts PORTS = new FreePorts();
-
   private final int internalPort;
   private final int raftPort;
   private final QuickStart quick;
@@ -55,8 +49,8 @@ final class ConfigProcess implements AutoCloseable {
   }
 
   ConfigProcess(QuickStart quick, Path folder, List<String> seeds) throws IOException {
-    this.internalPort = PORTS.take(1).get(0);
-    this.raftPort = PORTS.take(1).get(0);
+    this.internalPort = FreePorts.reserve();
+    this.raftPort = FreePorts.reserve();
     this.quick = quick;
     this.folder = folder;
     this.seeds = seeds;

@@ -12,7 +12,6 @@ import java.util.stream.Collectors;
 
 /** ConfigNodes and DataNodes of one cluster on this machine. Confined to one thread. */
 public final class LocalCluster implements AutoCloseable {
-  private static final FreePorts PORTS = new FreePorts();
 
   private final String name;
   private final Path folder;
@@ -51,7 +50,7 @@ public final class LocalCluster implements AutoCloseable {
 
   /** Adds a ConfigNode, not yet started; the first is the one the others join. */
   public LocalNode addConfigNode() throws IOException {
-    List<Integer> ports = PORTS.take(3);
+    List<Integer> ports = FreePorts.reserve(3);
     Map<String, String> own = new HashMap<>(settings);
     own.put("cn_internal_port", text(ports.get(0)));
     own.put("cn_consensus_port", text(ports.get(1)));
@@ -90,7 +89,7 @@ public final class LocalCluster implements AutoCloseable {
 
   /** Adds one process that is both, not yet started. */
   public LocalNode addStandalone() throws IOException {
-    List<Integer> ports = PORTS.take(3);
+    List<Integer> ports = FreePorts.reserve(3);
     Map<String, String> own = new HashMap<>(settings);
     own.put("cn_internal_port", text(ports.get(0)));
     own.put("cn_consensus_port", text(ports.get(1)));
@@ -104,7 +103,7 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   private static void putDataNodePorts(Map<String, String> own) throws IOException {
-    List<Integer> ports = PORTS.take(4);
+    List<Integer> ports = FreePorts.reserve(4);
     own.put("dn_rpc_port", text(ports.get(0)));
     own.put("dn_internal_port", text(ports.get(1)));
     own.put("dn_data_region_consensus_port", text(ports.get(2)));
@@ -143,7 +142,7 @@ public final class LocalCluster implements AutoCloseable {
    */
   public void move(LocalNode node) throws IOException {
     List<String> keys = node.portKeys();
-    List<Integer> ports = PORTS.take(keys.size());
+    List<Integer> ports = FreePorts.reserve(keys.size());
     for (int i = 0; i < keys.size(); i++) {
       node.set(keys.get(i), text(ports.get(i)));
     }

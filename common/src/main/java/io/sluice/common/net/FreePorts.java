@@ -25,7 +25,12 @@ public final class FreePorts implements AutoCloseable {
 
   /** Returns a port that stays reserved until this process ends. */
   public static int reserve() throws IOException {
-    return OF_PROCESS.take(1).get(0);
+    return reserve(1).get(0);
+  }
+
+  /** Returns ports that stay reserved until this process ends. */
+  public static List<Integer> reserve(int count) throws IOException {
+    return OF_PROCESS.take(count);
   }
 
   /**
