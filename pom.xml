@@ -34,11 +34,10 @@
 
     <ratis.version>3.3.0</ratis.version>
     <ratis.thirdparty.logging>1.0.8</ratis.thirdparty.logging>
-    <libthrift.version>0.23.0</libthrift.version>
+    <libthrift.version>0.24.0</libthrift.version>
     <iotdb-udf-api.version>2.0.1-beta</iotdb-udf-api.version>
     <iotdb-thrift.version>2.0.7</iotdb-thrift.version>
     <iotdb-client.version>2.0.7</iotdb-client.version>
-    <iotdb-client.libthrift.version>0.14.1</iotdb-client.libthrift.version>
     <iotdb-client.tsfile.version>2.2.0</iotdb-client.tsfile.version>
     <iotdb-client.antlr.version>4.9.3</iotdb-client.antlr.version>
     <netty.version>4.2.18.Final</netty.version>
@@ -46,6 +45,8 @@
     <uplot.version>1.6.30</uplot.version>
     <jackson.version>2.21.9</jackson.version>
     <tsfile.version>2.4.0</tsfile.version>
+    <aws.version>2.59.7</aws.version>
+    <milo.version>1.1.6</milo.version>
     <antlr.version>4.13.2</antlr.version>
     <caffeine.version>3.3.1</caffeine.version>
     <micrometer.version>1.17.2</micrometer.version>
@@ -129,7 +130,7 @@
       <dependency><groupId>io.sluice</groupId><artifactId>sluice-cluster-tools</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
-      <dependency><groupId>org.bouncycastle</groupId><artifactId>bc-jdk18on-bom</artifactId><version>1.84</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>org.bouncycastle</groupId><artifactId>bc-jdk18on-bom</artifactId><version>1.85.2</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-bom</artifactId><version>${micrometer.version}</version><type>pom</type><scope>import</scope></dependency>
 
@@ -139,10 +140,15 @@
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${jackson.version}</version></dependency>
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version></dependency>
       <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><version>${uplot.version}</version></dependency>
+      <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.1</version></dependency>
       <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>${caffeine.version}</version></dependency>
       <dependency><groupId>org.antlr</groupId><artifactId>antlr4-runtime</artifactId><version>${antlr.version}</version></dependency>
       <dependency><groupId>org.apache.tsfile</groupId><artifactId>tsfile</artifactId><version>${tsfile.version}</version></dependency>
       <dependency><groupId>org.apache.tsfile</groupId><artifactId>common</artifactId><version>${tsfile.version}</version></dependency>
+      <!-- TsFile names versions of its compressors that have security advisories. -->
+      <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>1.5.7-29</version></dependency>
+      <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>1.11.4</version></dependency>
+      <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.13</version></dependency>
       <dependency>
         <groupId>org.apache.thrift</groupId><artifactId>libthrift</artifactId><version>${libthrift.version}</version>
         <exclusions>
@@ -276,7 +282,6 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.2.0</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>license-maven-plugin</artifactId><version>2.7.1</version></plugin>
         <plugin>
           <groupId>io.github.git-commit-id</groupId><artifactId>git-commit-id-maven-plugin</artifactId><version>9.2.0</version>
           <configuration>
@@ -291,6 +296,29 @@
         <plugin><groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.11.0</version></plugin>
       </plugins>
     </pluginManagement>
+    <plugins>
+      <!-- The bill of materials, target/sbom.cdx.json. ReleaseIT compares it with the jars of the release. -->
+      <plugin>
+        <groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId><version>2.9.3</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <id>bill-of-materials</id>
+            <phase>${release.phase}</phase>
+            <goals><goal>makeAggregateBom</goal></goals>
+            <configuration>
+              <projectType>application</projectType>
+              <outputName>sbom.cdx</outputName>
+              <outputFormat>json</outputFormat>
+              <includeProvidedScope>false</includeProvidedScope>
+              <excludeTestProject>true</excludeTestProject>
+              <excludeArtifactId>sluice-docker,sluice-simulations,sluice-clients,client-jdbc-1.3.2,client-jdbc-2.0.5,client-session-1.1.2,client-session-1.3.2,client-session-2.0.7</excludeArtifactId>
+              <skipAttach>true</skipAttach>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
 
   <profiles>
@@ -326,7 +354,6 @@
       <properties>
         <release.phase>none</release.phase>
         <class-archive.phase>none</class-archive.phase>
-        <license.skipAddThirdParty>true</license.skipAddThirdParty>
       </properties>
     </profile>
     <!-- Every test, with all seeds. -->

@@ -4,11 +4,11 @@
   <parent><groupId>io.sluice</groupId><artifactId>sluice-parent</artifactId><version>0.6.0</version></parent>
   <artifactId>sluice-backup-s3</artifactId>
   <name>Sluice backup-s3</name>
-  <description>Backups in S3 buckets. It ships apart, in the package sluice-cloud.</description>
+  <description>Backups in S3 buckets. Its libraries are the Debian package sluice-cloud.</description>
 
   <dependencyManagement>
     <dependencies>
-      <dependency><groupId>software.amazon.awssdk</groupId><artifactId>bom</artifactId><version>2.59.7</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>software.amazon.awssdk</groupId><artifactId>bom</artifactId><version>${aws.version}</version><type>pom</type><scope>import</scope></dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -46,24 +46,7 @@
             <goals><goal>clean</goal></goals>
             <configuration>
               <excludeDefaultDirectories>true</excludeDefaultDirectories>
-              <filesets><fileset><directory>${project.build.directory}/lib</directory><includes><include>**/sluice-*.jar</include></includes><excludes><exclude>**/sluice-*-${project.version}.jar</exclude></excludes></fileset></filesets>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- The bundled libraries with their licenses. -->
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId><artifactId>license-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>licenses</id>
-            <phase>prepare-package</phase>
-            <goals><goal>add-third-party</goal></goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/licenses</outputDirectory>
-              <thirdPartyFilename>cloud.txt</thirdPartyFilename>
-              <includedScopes>compile,runtime</includedScopes>
-              <excludedGroups>^io\.sluice$</excludedGroups>
+              <filesets><fileset><directory>${project.build.directory}/lib</directory><includes><include>*.jar</include></includes><excludes><exclude>**/sluice-*-${project.version}.jar</exclude></excludes></fileset></filesets>
             </configuration>
           </execution>
         </executions>

@@ -5,18 +5,9 @@
   <artifactId>sluice-cli</artifactId>
   <name>Sluice cli</name>
 
-  <!-- The command line is a client like any other: it runs the published client library with the very
-       libraries that one was released with, whatever the servers of this build use. -->
+  <!-- IoTDB's client library needs the versions of TsFile and ANTLR with which it was released. -->
   <dependencyManagement>
     <dependencies>
-      <dependency>
-        <groupId>org.apache.thrift</groupId><artifactId>libthrift</artifactId><version>${iotdb-client.libthrift.version}</version>
-        <exclusions>
-          <exclusion><groupId>org.apache.httpcomponents</groupId><artifactId>*</artifactId></exclusion>
-          <exclusion><groupId>javax.annotation</groupId><artifactId>*</artifactId></exclusion>
-          <exclusion><groupId>org.apache.tomcat.embed</groupId><artifactId>*</artifactId></exclusion>
-        </exclusions>
-      </dependency>
       <dependency><groupId>org.apache.tsfile</groupId><artifactId>tsfile</artifactId><version>${iotdb-client.tsfile.version}</version></dependency>
       <dependency><groupId>org.apache.tsfile</groupId><artifactId>common</artifactId><version>${iotdb-client.tsfile.version}</version></dependency>
       <dependency><groupId>org.antlr</groupId><artifactId>antlr4-runtime</artifactId><version>${iotdb-client.antlr.version}</version></dependency>

@@ -19,10 +19,6 @@
     </dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>
     <!-- What the published client was released with, as in cli: the servers' versions would take their places. -->
-    <dependency>
-      <groupId>org.apache.thrift</groupId><artifactId>libthrift</artifactId><version>${iotdb-client.libthrift.version}</version>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
     <dependency><groupId>org.apache.tsfile</groupId><artifactId>tsfile</artifactId><version>${iotdb-client.tsfile.version}</version></dependency>
     <dependency><groupId>org.apache.tsfile</groupId><artifactId>common</artifactId><version>${iotdb-client.tsfile.version}</version></dependency>
     <dependency><groupId>org.antlr</groupId><artifactId>antlr4-runtime</artifactId><version>${iotdb-client.antlr.version}</version></dependency>
@@ -40,24 +36,7 @@
             <goals><goal>clean</goal></goals>
             <configuration>
               <excludeDefaultDirectories>true</excludeDefaultDirectories>
-              <filesets><fileset><directory>${project.build.directory}/lib</directory><includes><include>**/sluice-*.jar</include></includes><excludes><exclude>**/sluice-*-${project.version}.jar</exclude></excludes></fileset></filesets>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- The bundled libraries with their licenses. -->
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId><artifactId>license-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>licenses</id>
-            <phase>prepare-package</phase>
-            <goals><goal>add-third-party</goal></goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/licenses</outputDirectory>
-              <thirdPartyFilename>cli.txt</thirdPartyFilename>
-              <includeScope>runtime</includeScope>
-              <excludedGroups>^io\.sluice$</excludedGroups>
+              <filesets><fileset><directory>${project.build.directory}/lib</directory><includes><include>*.jar</include></includes><excludes><exclude>**/sluice-*-${project.version}.jar</exclude></excludes></fileset></filesets>
             </configuration>
           </execution>
         </executions>

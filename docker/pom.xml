@@ -6,6 +6,11 @@
   <packaging>pom</packaging>
   <name>Sluice docker</name>
   <description>Lays out target/dist: what the launcher runs in a checkout and what the image holds.</description>
+  <!-- The additions contain only libraries. Raise the last number if one of them changes while the first part does not. -->
+  <properties>
+    <cloud.package.version>${aws.version}-1</cloud.package.version>
+    <opcua.package.version>${milo.version}-1</opcua.package.version>
+  </properties>
   <dependencies>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-confignode</artifactId></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-datanode</artifactId></dependency>
@@ -17,36 +22,17 @@
   </dependencies>
   <build>
     <plugins>
-      <!-- The jars and the archive of an earlier build must not stay when a version changes. -->
+      <!-- The files of an earlier build must not stay when a version changes. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
-            <id>earlier-jars</id>
-            <phase>prepare-package</phase>
+            <id>earlier-release</id>
+            <phase>${release.phase}</phase>
             <goals><goal>clean</goal></goals>
             <configuration>
               <excludeDefaultDirectories>true</excludeDefaultDirectories>
-              <filesets><fileset><directory>${project.build.directory}/dist/lib</directory><includes><include>**/sluice-*.jar</include><include>**/udf-api-*.jar</include></includes><excludes><exclude>**/udf-api-${iotdb-udf-api.version}.jar</exclude><exclude>**/sluice-*-${project.version}.jar</exclude></excludes></fileset>
-                <fileset><directory>${project.build.directory}</directory><includes><include>sluice-*.tar.gz*</include></includes><excludes><exclude>sluice-${project.version}.tar.gz*</exclude></excludes></fileset></filesets>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- The bundled libraries with their licenses. -->
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId><artifactId>license-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>licenses</id>
-            <phase>${release.phase}</phase>
-            <goals><goal>add-third-party</goal></goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/dist/licenses</outputDirectory>
-              <thirdPartyFilename>server.txt</thirdPartyFilename>
-              <includeScope>runtime</includeScope>
-              <excludedGroups>^io\.sluice$</excludedGroups>
-              <acceptPomPackaging>true</acceptPomPackaging>
+              <filesets><fileset><directory>${project.build.directory}</directory><includes><include>dist/**</include><include>checksums/**</include><include>**/sluice*.tar.gz*</include><include>**/*.deb</include></includes><excludes><exclude>dist/lib/.built</exclude></excludes></fileset></filesets>
             </configuration>
           </execution>
         </executions>
@@ -62,6 +48,17 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/dist/lib/server</outputDirectory>
+            </configuration>
+          </execution>
+          <!-- The standard texts of the licenses that NOTICE names. Many jars do not contain theirs. -->
+          <execution>
+            <id>license-texts</id>
+            <phase>${release.phase}</phase>
+            <goals><goal>unpack</goal></goals>
+            <configuration>
+              <artifactItems><artifactItem><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-core-java</artifactId><version>9.0.5</version></artifactItem></artifactItems>
+              <includes>licenses/0BSD.txt,licenses/Apache-2.0.txt,licenses/BSD-2-Clause.txt,licenses/BSD-3-Clause.txt,licenses/EPL-2.0.txt,licenses/MIT.txt,licenses/MIT-0.txt</includes>
+              <outputDirectory>${project.build.directory}/dist</outputDirectory>
               <overWriteReleases>true</overWriteReleases>
             </configuration>
           </execution>
@@ -81,12 +78,10 @@
               <resources>
                 <resource><directory>${project.basedir}/../cluster-tools/target/lib</directory><targetPath>lib/cli</targetPath></resource>
                 <resource><directory>${project.basedir}/../backup-s3/target/lib</directory><targetPath>lib/cloud</targetPath></resource>
-                <resource><directory>${project.basedir}/../backup-s3/target/licenses</directory><targetPath>licenses</targetPath></resource>
                 <resource><directory>${project.basedir}/../datanode/opcua/target/lib</directory><targetPath>lib/opcua</targetPath></resource>
-                <resource><directory>${project.basedir}/../datanode/opcua/target/licenses</directory><targetPath>licenses</targetPath></resource>
                 <resource><directory>${project.basedir}/../conf</directory><targetPath>conf</targetPath></resource>
-                <resource><directory>${project.basedir}/../cluster-tools/target/licenses</directory><targetPath>licenses</targetPath></resource>
                 <resource><directory>${project.basedir}/..</directory><includes><include>sluice</include><include>LICENSE</include><include>NOTICE</include><include>README.md</include><include>CHANGELOG.md</include><include>CONTRIBUTING.md</include></includes></resource>
+                <resource><directory>${project.basedir}/../target</directory><includes><include>sbom.cdx.json</include></includes></resource>
                 <resource><directory>${project.basedir}/../docs</directory><targetPath>docs</targetPath></resource>
                 <resource><directory>${project.basedir}/../monitoring</directory><targetPath>monitoring</targetPath></resource>
               </resources>
@@ -108,22 +103,21 @@
                 <property name="archive" value="${project.build.directory}/${release}.tar.gz"/>
                 <loadproperties srcFile="${project.basedir}/../datanode/engine/target/classes/io/sluice/datanode/version.properties" prefix="about."/>
                 <echo file="${project.build.directory}/dist/VERSION" message="${about.version} (${about.build})${line.separator}"/>
+                <!-- JLine and ANTLR 4.9 name only "The BSD License". Their texts have three clauses. -->
+                <replace file="${project.build.directory}/dist/sbom.cdx.json" token="BSD-4-Clause" value="BSD-3-Clause"/>
                 <tar destfile="${archive}" compression="gzip" longfile="posix">
-                  <tarfileset dir="${project.build.directory}/dist" prefix="${release}" excludes="sluice,lib/.built,lib/*.jsa,lib/cloud/**,lib/opcua/**"/>
+                  <tarfileset dir="${project.build.directory}/dist" prefix="${release}" excludes="sluice,lib/.built"/>
                   <tarfileset dir="${project.build.directory}/dist" prefix="${release}" includes="sluice" filemode="755"/>
                 </tar>
                 <checksum file="${archive}" algorithm="SHA-256" fileext=".sha256" pattern="{0}  {1}" forceoverwrite="true"/>
-                <!-- Each addition has its own directory, so that a pattern such as sluice-*.tar.gz still matches one file. -->
-                <property name="addition" value="${project.build.directory}/cloud/sluice-cloud-${project.version}.tar.gz"/>
-                <tar destfile="${addition}" compression="gzip" longfile="posix">
-                  <tarfileset dir="${project.build.directory}/dist" prefix="${release}" includes="lib/cloud/**"/>
-                </tar>
-                <checksum file="${addition}" algorithm="SHA-256" fileext=".sha256" pattern="{0}  {1}" forceoverwrite="true"/>
-                <property name="opcua" value="${project.build.directory}/opcua/sluice-opcua-${project.version}.tar.gz"/>
-                <tar destfile="${opcua}" compression="gzip" longfile="posix">
-                  <tarfileset dir="${project.build.directory}/dist" prefix="${release}" includes="lib/opcua/**"/>
-                </tar>
-                <checksum file="${opcua}" algorithm="SHA-256" fileext=".sha256" pattern="{0}  {1}" forceoverwrite="true"/>
+                <!-- The files with which a node of the Debian package runs: see debian/activate. -->
+                <checksum algorithm="SHA-256" todir="${project.build.directory}/checksums" pattern="{0}  {3}">
+                  <fileset dir="${project.build.directory}/dist" includes="sluice,VERSION,conf/*.properties,conf/logback.xml,lib/*/*.jar"/>
+                </checksum>
+                <concat destfile="${project.build.directory}/SHA256SUMS">
+                  <sort><fileset dir="${project.build.directory}/checksums"/></sort>
+                  <filterchain><replacestring from="target/dist/" to=""/></filterchain>
+                </concat>
                 <copy file="${project.basedir}/debian/sluice@.service" tofile="${project.build.directory}/sluice.service" overwrite="true">
                   <filterchain><replacestring from="%i" to="standalone"/></filterchain>
                 </copy>
@@ -138,7 +132,6 @@
             <configuration>
               <skip>${skipITs}</skip>
               <target>
-                <delete><fileset dir="${project.build.directory}/dist/lib" includes="classes-*.jsa"/></delete>
                 <exec executable="${project.basedir}/../sluice" failonerror="false" failifexecutionfails="false">
                   <arg value="archive"/>
                   <env key="SLUICE_LIBRARIES" value="${project.build.directory}/dist/lib"/>
@@ -166,12 +159,23 @@
               <dataSet>
                 <data>
                   <type>directory</type><src>${project.build.directory}/dist</src>
-                  <includes>VERSION,lib/**/*.jar,conf/*.properties,conf/logback.xml</includes>
-                  <excludes>lib/cloud/**,lib/opcua/**</excludes>
-                  <mapper><type>perm</type><prefix>/usr/lib/sluice</prefix></mapper>
+                  <includes>VERSION,conf/*.properties,conf/logback.xml,lib/server/*.jar,lib/cli/*.jar,lib/*/sluice-*.jar</includes>
+                  <mapper><type>perm</type><prefix>/usr/lib/sluice/installed</prefix></mapper>
+                </data>
+                <data>
+                  <type>file</type><src>${project.build.directory}/SHA256SUMS</src>
+                  <mapper><type>perm</type><prefix>/usr/lib/sluice/installed</prefix></mapper>
                 </data>
                 <data>
                   <type>file</type><src>${project.build.directory}/dist/sluice</src>
+                  <mapper><type>perm</type><prefix>/usr/lib/sluice/installed</prefix><filemode>755</filemode></mapper>
+                </data>
+                <data>
+                  <type>file</type><src>${project.basedir}/debian/run-current</src><dst>sluice</dst>
+                  <mapper><type>perm</type><prefix>/usr/lib/sluice</prefix><filemode>755</filemode></mapper>
+                </data>
+                <data>
+                  <type>file</type><src>${project.basedir}/debian/activate</src>
                   <mapper><type>perm</type><prefix>/usr/lib/sluice</prefix><filemode>755</filemode></mapper>
                 </data>
                 <data>
@@ -190,7 +194,7 @@
                 </data>
                 <data>
                   <type>directory</type><src>${project.build.directory}/dist</src>
-                  <includes>*.md,LICENSE,NOTICE,docs/**,licenses/**,monitoring/**</includes>
+                  <includes>*.md,LICENSE,NOTICE,sbom.cdx.json,docs/**,licenses/**,monitoring/**</includes>
                   <mapper><type>perm</type><prefix>/usr/share/doc/sluice</prefix></mapper>
                 </data>
               </dataSet>
@@ -204,12 +208,12 @@
               <skipPOMs>false</skipPOMs>
               <attach>false</attach>
               <compression>none</compression>
-              <deb>${project.build.directory}/cloud/sluice-cloud_${project.version}_all.deb</deb>
+              <deb>${project.build.directory}/cloud/sluice-cloud_${cloud.package.version}_all.deb</deb>
               <controlDir>${project.basedir}/debian/cloud-control</controlDir>
               <dataSet>
                 <data>
                   <type>directory</type><src>${project.build.directory}/dist</src>
-                  <includes>lib/cloud/*.jar</includes>
+                  <includes>lib/cloud/*.jar</includes><excludes>**/sluice-*.jar</excludes>
                   <mapper><type>perm</type><prefix>/usr/lib/sluice</prefix></mapper>
                 </data>
               </dataSet>
@@ -223,12 +227,12 @@
               <skipPOMs>false</skipPOMs>
               <attach>false</attach>
               <compression>none</compression>
-              <deb>${project.build.directory}/opcua/sluice-opcua_${project.version}_all.deb</deb>
+              <deb>${project.build.directory}/opcua/sluice-opcua_${opcua.package.version}_all.deb</deb>
               <controlDir>${project.basedir}/debian/opcua-control</controlDir>
               <dataSet>
                 <data>
                   <type>directory</type><src>${project.build.directory}/dist</src>
-                  <includes>lib/opcua/*.jar</includes>
+                  <includes>lib/opcua/*.jar</includes><excludes>**/sluice-*.jar</excludes>
                   <mapper><type>perm</type><prefix>/usr/lib/sluice</prefix></mapper>
                 </data>
               </dataSet>

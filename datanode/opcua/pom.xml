@@ -4,10 +4,9 @@
   <parent><groupId>io.sluice</groupId><artifactId>sluice-datanode-parent</artifactId><version>0.6.0</version></parent>
   <artifactId>sluice-datanode-opcua</artifactId>
   <name>Sluice datanode opcua</name>
-  <description>Connects collectors to OPC UA servers. It ships apart, in the package sluice-opcua.</description>
+  <description>Connects collectors to OPC UA servers. Its libraries are the Debian package sluice-opcua.</description>
 
   <properties>
-    <milo.version>1.1.6</milo.version>
     <!-- Milo needs Netty 4.1, so this module runs in its own class loader. -->
     <netty.version>4.1.136.Final</netty.version>
   </properties>
@@ -35,24 +34,7 @@
             <goals><goal>clean</goal></goals>
             <configuration>
               <excludeDefaultDirectories>true</excludeDefaultDirectories>
-              <filesets><fileset><directory>${project.build.directory}/lib</directory><includes><include>**/sluice-*.jar</include></includes><excludes><exclude>**/sluice-*-${project.version}.jar</exclude></excludes></fileset></filesets>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- The bundled libraries with their licenses. -->
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId><artifactId>license-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>licenses</id>
-            <phase>prepare-package</phase>
-            <goals><goal>add-third-party</goal></goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/licenses</outputDirectory>
-              <thirdPartyFilename>opcua.txt</thirdPartyFilename>
-              <includedScopes>compile,runtime</includedScopes>
-              <excludedGroups>^io\.sluice$</excludedGroups>
+              <filesets><fileset><directory>${project.build.directory}/lib</directory><includes><include>*.jar</include></includes><excludes><exclude>**/sluice-*-${project.version}.jar</exclude></excludes></fileset></filesets>
             </configuration>
           </execution>
         </executions>

@@ -34,7 +34,12 @@ public enum ExternalProgram {
   ASYNCUA("asyncua"),
   // .ci/install provides these two from conda-forge.
   PANDAS("pandas"),
-  DUCKDB("duckdb-cli");
+  DUCKDB("duckdb-cli"),
+  // .ci/install-platforms provides these.
+  JAVA_21("java-21"),
+  JAVA_25("java-25"),
+  JAVA_ARMHF("java-armhf"),
+  JAVA_ARM64("java-arm64");
 
   private final String debianPackage;
 
@@ -54,8 +59,7 @@ public enum ExternalProgram {
 
   /** Returns the programs that apt-get can install. docs/testing.md covers the others. */
   public static ExternalProgram[] inDebian() {
-    return EnumSet.complementOf(EnumSet.of(WEED, NODE_OPCUA, ASYNCUA, PANDAS, DUCKDB))
-        .toArray(ExternalProgram[]::new);
+    return EnumSet.range(CHROMIUM, TINYPROXY).toArray(ExternalProgram[]::new);
   }
 
   public static List<String> missingPackages(ExternalProgram... programs) {
@@ -76,6 +80,7 @@ public enum ExternalProgram {
       case ASYNCUA -> inCache("opcua-servers/asyncua/bin/python");
       case PANDAS -> inCache("csv-readers/bin/python");
       case DUCKDB -> inCache("csv-readers/bin/duckdb");
+      case JAVA_21, JAVA_25, JAVA_ARMHF, JAVA_ARM64 -> inCache(debianPackage + "/bin/java");
       case DOCKER_COMPOSE, PROMETHEUS_ALERTMANAGER -> onPath(debianPackage);
       default -> onPath(name().toLowerCase(Locale.ROOT));
     };

@@ -8,8 +8,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.xerial.snappy.Snappy;
-import org.xerial.snappy.SnappyError;
 
 /**
  * Chooses where the native libraries for compression and TLS are unpacked. They would use the
@@ -48,9 +46,7 @@ final class NativeLibraries {
     PROPERTIES.forEach(name -> System.getProperties().putIfAbsent(name, directory.toString()));
   }
 
-  /**
-   * Loads the libraries that have no replacement in Java. Without Snappy, no file can be written.
-   */
+  /** Loads zstd, without which no file can be written. Snappy and LZ4 fall back to Java code. */
   void loadCompressors() throws NodeStartException {
     if (!hasRoom(directory)) {
       // The node must start nevertheless, so that its operator can delete data.
@@ -58,20 +54,18 @@ final class NativeLibraries {
       return;
     }
     try {
-      Snappy.compress(new byte[1]);
-    } catch (IOException | LinkageError | SnappyError e) {
-      throw new NodeStartException(failure("Snappy", e), e);
-    }
-    try {
       Native.load(directory.toFile());
     } catch (LinkageError e) {
-      LOG.warn("Series and sinks with zstd compression will fail: {}", failure("zstd", e));
+      String remedy =
+          permitsExecution(directory)
+              ? "The platform %s on %s may be unsupported; docs/start/install.md lists the tested ones."
+                  .formatted(System.getProperty("os.name"), System.getProperty("os.arch"))
+              : "That directory is mounted noexec or is not writable. Name another one with SLUICE_JAVA_OPTS=-Djava.io.tmpdir=DIRECTORY.";
+      throw new NodeStartException(
+          "the native library of zstd cannot be loaded from %s. %s The cause: %s"
+              .formatted(directory, remedy, e.getMessage()),
+          e);
     }
-  }
-
-  private String failure(String library, Throwable cause) {
-    return "the native library of %s cannot be loaded from %s. If that is mounted noexec, name another directory with SLUICE_JAVA_OPTS=-Djava.io.tmpdir=DIRECTORY. The cause: %s"
-        .formatted(library, directory, cause.getMessage());
   }
 
   private static boolean hasRoom(Path candidate) {

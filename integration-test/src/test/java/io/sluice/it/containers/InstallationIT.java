@@ -3,77 +3,65 @@ package io.sluice.it.containers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.sluice.it.Build;
-import java.io.IOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.testcontainers.containers.Container;
 import org.testcontainers.containers.GenericContainer;
-import org.testcontainers.utility.DockerImageName;
-import org.testcontainers.utility.MountableFile;
 
 /** Installs the Debian package on a machine without systemd, and starts the image. */
 @NeedsEngine
 @Tag("fleet")
 class InstallationIT {
-  private static final String QUICK_START = "-XX:TieredStopAtLevel=1";
-
   @Test
   void thePackageKeepsDataAndConfigurationThroughUpgradeAndRemoval() throws Exception {
-    try (GenericContainer<?> machine = container(TestImage.tools())) {
-      machine
-          .withCopyFileToContainer(MountableFile.forHostPath(debianPackage()), "/root/sluice.deb")
-          .withCreateContainerCmdModifier(command -> command.getHostConfig().withInit(true))
-          .withCommand("sleep", "infinity")
-          .start();
+    try (var machine = new Machine(TestImage.tools())) {
+      machine.copyPackages();
 
-      run(
-          machine,
+      machine.run(
           """
-          apt-get install -y ./sluice.deb
+          apt-get install -y ./sluice_*.deb
           sed -i 's/^dn_rpc_port=.*/dn_rpc_port=6700/' /etc/sluice/iotdb-datanode.properties
           echo 'SLUICE_cluster_name="site17"' >/etc/sluice/box.env
           sluice start
           sluice cli -p 6700 -e 'INSERT INTO root.plant.pump(time, flow) VALUES (1, 21.5)'
           sluice backup --to /root/backup
           """);
-      assertThat(run(machine, "ps -o user= -C java")).isEqualTo("sluice");
-      assertThat(run(machine, "cat /var/log/sluice/standalone/node.log")).contains("ready");
-      String before = run(machine, "sluice status");
+      assertThat(machine.run("ps -o user= -C java")).isEqualTo("sluice");
+      assertThat(machine.run("cat /var/log/sluice/standalone/node.log")).contains("ready");
+      String before = machine.run("sluice status");
 
-      run(
-          machine,
+      machine.run(
           """
-          dpkg-deb --raw-extract sluice.deb next
+          dpkg-deb --raw-extract sluice_*.deb next
           sed -i 's/^Version: .*/&+1/' next/DEBIAN/control
           echo '# new' | tee -a next/etc/sluice/*.properties
+          echo '9.9.9 (next)' >next/usr/lib/sluice/installed/VERSION
+          (cd next/usr/lib/sluice/installed; sed -i "/  VERSION$/c$(sha256sum VERSION)" SHA256SUMS)
           dpkg-deb -Znone --build next next.deb
           apt-get install -y -o Dpkg::Options::=--force-confold ./next.deb
           """);
-      assertThat(run(machine, "sluice status")).startsWith("standalone runs").isNotEqualTo(before);
-      assertThat(run(machine, "tail -n 1 /etc/sluice/iotdb-common.properties")).endsWith("# new");
+      assertThat(machine.run("sluice status")).startsWith("standalone runs").isNotEqualTo(before);
+      assertThat(machine.run("ls /usr/lib/sluice/versions")).matches("9.9.9-\\w+");
+      assertThat(machine.run("grep -h ^OOMPolicy /lib/systemd/system/sluice*"))
+          .isEqualTo("OOMPolicy=continue\nOOMPolicy=continue");
+      assertThat(machine.run("tail -n 1 /etc/sluice/iotdb-common.properties")).endsWith("# new");
       String query = "SELECT flow FROM root.plant.pump; SHOW VARIABLES";
-      assertThat(run(machine, "sluice cli -p 6700 -e '" + query + "'")).contains("21.5", "site17");
+      assertThat(machine.run("sluice cli -p 6700 -e '" + query + "'")).contains("21.5", "site17");
 
-      run(machine, "apt-get remove -y sluice");
-      assertThat(run(machine, "pgrep java || ls -d /usr/bin/sluice /usr/lib/sluice || true"))
+      machine.run("apt-get remove -y sluice");
+      assertThat(machine.run("pgrep java || ls -d /usr/bin/sluice /usr/lib/sluice || true"))
           .isEmpty();
-      run(machine, "test -f /etc/sluice/iotdb-datanode.properties; apt-get purge -y sluice");
+      machine.run("test -f /etc/sluice/iotdb-datanode.properties; apt-get purge -y sluice");
 
-      run(machine, "apt-get install -y ./sluice.deb; sluice start");
-      assertThat(run(machine, "sluice cli -e '" + query + "'")).contains("21.5");
-      assertThat(run(machine, "find /var/lib/sluice/data ! -user sluice")).isEmpty();
+      machine.run("apt-get install -y ./sluice_*.deb; sluice start");
+      assertThat(machine.run("sluice cli -e '" + query + "'")).contains("21.5");
+      assertThat(machine.run("find /var/lib/sluice/data ! -user sluice")).isEmpty();
     }
   }
 
   @Test
   void theEngineShowsTheLogOfANode() {
-    try (GenericContainer<?> node = container(TestImage.name())) {
+    try (GenericContainer<?> node = Machine.container(TestImage.name())) {
       node.start();
 
       await()
@@ -85,15 +73,9 @@ class InstallationIT {
 
   @Test
   void authorityLeavesANodeToItsSupervisorAndAContainerNeedsAName() throws Exception {
-    try (GenericContainer<?> machine = container(TestImage.name())) {
-      machine
-          .withCreateContainerCmdModifier(
-              command -> command.withUser("root").getHostConfig().withInit(true))
-          .withCommand("sleep", "infinity")
-          .start();
+    try (var machine = new Machine(TestImage.name())) {
       String output =
-          run(
-              machine,
+          machine.run(
               """
               cd /var/lib/sluice
               setpriv --reuid sluice --regid sluice --init-groups /opt/sluice/sluice run standalone --home . >/dev/null 2>&1 &
@@ -105,32 +87,7 @@ class InstallationIT {
               """);
       assertThat(output)
           .contains("Restart it as usual", "Start it as usual", "container needs a name");
-      assertThat(run(machine, "find /var/lib/sluice ! -user sluice")).isEmpty();
+      assertThat(machine.run("find /var/lib/sluice ! -user sluice")).isEmpty();
     }
-  }
-
-  private static GenericContainer<?> container(String image) {
-    GenericContainer<?> container = new GenericContainer<>(DockerImageName.parse(image));
-    container.withNetworkMode("none").withEnv("SLUICE_JAVA_OPTS", QUICK_START);
-    return container;
-  }
-
-  private static Path debianPackage() throws IOException {
-    try (DirectoryStream<Path> packages =
-        Files.newDirectoryStream(Build.root().resolve("docker/target"), "sluice_*_all.deb")) {
-      return StreamSupport.stream(packages.spliterator(), false)
-          .max(Path::compareTo)
-          .orElseThrow(() -> new IOException("no Debian package; run mvn package"));
-    }
-  }
-
-  /** Runs commands as root, requires that all of them succeed, and returns their output. */
-  private static String run(GenericContainer<?> machine, String script) throws Exception {
-    Container.ExecResult result =
-        machine.execInContainer("bash", "-c", "cd /root; set -e\n" + script);
-    assertThat(result.getExitCode())
-        .as("%s%n%s%s", script, result.getStdout(), result.getStderr())
-        .isZero();
-    return result.getStdout().strip();
   }
 }

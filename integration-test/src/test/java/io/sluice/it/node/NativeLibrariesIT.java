@@ -22,6 +22,25 @@ class NativeLibrariesIT {
   void aNodeWritesFilesWithoutATemporaryDirectory() throws Exception {
     LocalNode node = nodeWithUnusable("java.io.tmpdir", "hardened");
     node.start();
+    assertWritesFiles(node);
+  }
+
+  @Test
+  void aNodeWritesFilesWithoutTheNativeLibraryOfSnappy() throws Exception {
+    LocalNode node = nodeWithUnusable("org.xerial.snappy.tempdir", "portable");
+    node.start();
+    assertWritesFiles(node);
+  }
+
+  @Test
+  void aNodeThatCouldNotWriteFilesDoesNotStart() throws Exception {
+    LocalNode node = nodeWithUnusable("ZstdNativePath", "unable");
+    assertThatThrownBy(node::start)
+        .hasMessageContainingAll("library of zstd cannot be loaded", "may be unsupported")
+        .hasMessageNotContaining("mounted noexec");
+  }
+
+  private static void assertWritesFiles(LocalNode node) throws Exception {
     try (Sql sql = Sql.as("root", "root", node)) {
       sql.run("CREATE TIMESERIES root.a.d.z WITH DATATYPE=DOUBLE, COMPRESSOR=ZSTD");
       sql.run("CREATE TIMESERIES root.a.d.s WITH DATATYPE=DOUBLE, COMPRESSOR=SNAPPY");
@@ -29,12 +48,6 @@ class NativeLibrariesIT {
       sql.run("FLUSH");
     }
     assertThat(node.tsFiles()).hasSize(1);
-  }
-
-  @Test
-  void aNodeThatCouldNotWriteFilesDoesNotStart() throws Exception {
-    LocalNode node = nodeWithUnusable("org.xerial.snappy.tempdir", "unable");
-    assertThatThrownBy(node::start).hasMessageContaining("library of Snappy cannot be loaded");
   }
 
   private static LocalNode nodeWithUnusable(String property, String name) throws Exception {

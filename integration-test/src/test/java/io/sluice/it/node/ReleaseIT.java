@@ -2,6 +2,8 @@ package io.sluice.it.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sluice.it.Build;
 import io.sluice.it.Sql;
 import io.sluice.it.TestClusters;
@@ -11,8 +13,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -59,9 +67,8 @@ class ReleaseIT {
 
   @Test
   void itsChecksumIsBesideIt() throws Exception {
-    byte[] digest = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(archive));
     assertThat(Path.of(archive + ".sha256"))
-        .hasContent(HexFormat.of().formatHex(digest) + "  " + archive.getFileName());
+        .hasContent(sha256(archive) + "  " + archive.getFileName());
   }
 
   /** Messages name them, and who repairs a machine may have no network. */
@@ -72,16 +79,68 @@ class ReleaseIT {
     assertThat(unpacked.resolve("docs/examples/cloud-conf/iotdb-datanode.properties")).exists();
   }
 
+  /** An upgrade replaces the whole directory. */
   @Test
-  void itHoldsTheLicensesOfWhatItBundles() throws Exception {
-    assertThat(unpacked.resolve("LICENSE")).content().contains("Apache License");
-    assertThat(unpacked.resolve("NOTICE")).exists();
-    for (Map.Entry<String, String> list :
-        Map.of("server", "ratis-server", "cli", "jline").entrySet()) {
-      assertThat(unpacked.resolve("licenses/" + list.getKey() + ".txt"))
-          .content()
-          .contains(list.getValue());
+  void itsLibrariesIncludeOpcUaAndS3() {
+    assertThat(unpacked.resolve("lib/opcua")).isDirectoryContaining("glob:**/milo-sdk-client-*");
+    assertThat(unpacked.resolve("lib/cloud")).isDirectoryContaining("glob:**/s3-*");
+  }
+
+  @Test
+  void itsBillOfMaterialsListsExactlyItsLibraries() throws Exception {
+    Set<String> shipped = new HashSet<>();
+    try (Stream<Path> files = Files.walk(unpacked.resolve("lib"))) {
+      for (Path jar : files.filter(Files::isRegularFile).toList()) {
+        if (!jar.getFileName().toString().startsWith("sluice-")) {
+          shipped.add(sha256(jar));
+        }
+      }
     }
+    List<String> listed =
+        libraries().stream()
+            .flatMap(library -> library.get("hashes").valueStream())
+            .filter(hash -> hash.get("alg").asText().equals("SHA-256"))
+            .map(hash -> hash.get("content").asText())
+            .toList();
+    assertThat(listed).containsExactlyInAnyOrderElementsOf(shipped);
+  }
+
+  @Test
+  void itsNoticeNamesEachLibraryUnderTheTextOfItsLicense() throws Exception {
+    assertThat(unpacked.resolve("LICENSE")).content().contains("Apache License");
+    Map<String, String> licenseOfGroup = new HashMap<>();
+    Matcher section =
+        Pattern.compile("(?s)\\nlicenses/(\\S+)\\.txt\\n(.*?)(?=\\nlicenses/|$)")
+            .matcher(Files.readString(unpacked.resolve("NOTICE")));
+    while (section.find()) {
+      assertThat(unpacked.resolve("licenses/" + section.group(1) + ".txt")).isNotEmptyFile();
+      for (String word : section.group(2).split("[(),\\s]+", -1)) {
+        licenseOfGroup.put(word, section.group(1));
+      }
+    }
+    for (JsonNode library : libraries()) {
+      String group = library.get("group").asText();
+      // Bouncy Castle has its own name for the MIT license.
+      List<String> offered =
+          group.equals("org.bouncycastle")
+              ? List.of("MIT")
+              : library.get("licenses").findValuesAsText("id");
+      assertThat(licenseOfGroup.get(group)).as(group).isIn(offered);
+    }
+  }
+
+  private static List<JsonNode> libraries() throws IOException {
+    return new ObjectMapper()
+        .readTree(unpacked.resolve("sbom.cdx.json").toFile())
+        .get("components")
+        .valueStream()
+        .filter(component -> !component.get("group").asText().equals("io.sluice"))
+        .toList();
+  }
+
+  private static String sha256(Path file) throws Exception {
+    return HexFormat.of()
+        .formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file)));
   }
 
   @Test
