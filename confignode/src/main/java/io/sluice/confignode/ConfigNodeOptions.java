@@ -59,45 +59,25 @@ public record ConfigNodeOptions(
   }
 
   public ConfigNodeOptions withSeeds(List<HostPort> newSeeds) {
-    return new ConfigNodeOptions(
-        folder,
-        clusterName,
-        host,
-        internalPort,
-        raftPort,
-        newSeeds,
-        seriesSlotNum,
-        precision,
-        dataReplicationFactor,
-        diskSpaceWarningThreshold,
-        tuning,
-        tls);
+    return with(raftPort, newSeeds, tuning);
   }
 
   ConfigNodeOptions withRaftPort(int newRaftPort) {
+    return with(newRaftPort, seeds, tuning);
+  }
+
+  public ConfigNodeOptions withTuning(Tuning newTuning) {
+    return with(raftPort, seeds, newTuning);
+  }
+
+  private ConfigNodeOptions with(int newRaftPort, List<HostPort> newSeeds, Tuning newTuning) {
     return new ConfigNodeOptions(
         folder,
         clusterName,
         host,
         internalPort,
         newRaftPort,
-        seeds,
-        seriesSlotNum,
-        precision,
-        dataReplicationFactor,
-        diskSpaceWarningThreshold,
-        tuning,
-        tls);
-  }
-
-  public ConfigNodeOptions withTuning(Tuning newTuning) {
-    return new ConfigNodeOptions(
-        folder,
-        clusterName,
-        host,
-        internalPort,
-        raftPort,
-        seeds,
+        newSeeds,
         seriesSlotNum,
         precision,
         dataReplicationFactor,

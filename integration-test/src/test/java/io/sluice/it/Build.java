@@ -2,7 +2,6 @@ package io.sluice.it;
 
 import io.sluice.tools.local.LocalNode;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -29,20 +28,6 @@ public final class Build {
         root().resolve("docker/target/dist/lib").toString(),
         "JAVA_HOME",
         System.getProperty("java.home"));
-  }
-
-  /** Runs a command in the checkout, requires that it succeeds, and returns its standard output. */
-  public static String run(String... command) throws IOException, InterruptedException {
-    Process process =
-        new ProcessBuilder(command)
-            .directory(root().toFile())
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (process.waitFor() != 0) {
-      throw new IOException(String.join(" ", command) + " has failed: " + output);
-    }
-    return output.strip();
   }
 
   /** Returns the first code block of a page of the manual that contains a text. */

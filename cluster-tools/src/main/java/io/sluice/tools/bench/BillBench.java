@@ -2,6 +2,7 @@ package io.sluice.tools.bench;
 
 import io.sluice.tools.figures.Figures;
 import io.sluice.tools.local.LocalNode;
+import io.sluice.tools.local.Programs;
 import io.sluice.tools.local.ScratchFolder;
 import java.io.IOException;
 import java.util.ArrayList;

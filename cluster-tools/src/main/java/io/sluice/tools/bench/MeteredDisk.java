@@ -1,6 +1,7 @@
 package io.sluice.tools.bench;
 
 import io.sluice.common.file.BlockDevice;
+import io.sluice.tools.local.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

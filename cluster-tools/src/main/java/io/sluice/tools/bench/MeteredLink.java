@@ -1,5 +1,6 @@
 package io.sluice.tools.bench;
 
+import io.sluice.tools.local.Programs;
 import java.io.IOException;
 
 /** Counts the IP bytes to and from one loopback address. */

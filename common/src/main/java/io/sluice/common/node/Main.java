@@ -97,7 +97,7 @@ public final class Main {
       StartCheck.run(fromFiles, roles);
       var libraries = new NativeLibraries(home.resolve("run/native-" + String.join("-", roles)));
       if (roles.contains("datanode")) {
-        libraries.loadCompressors();
+        libraries.loadZstd();
       }
       reconfiguration = new Reconfiguration(source, fromFiles, StoredSettings.of(fromFiles, roles));
       settings = reconfiguration.running();

@@ -47,7 +47,7 @@ final class NativeLibraries {
   }
 
   /** Loads zstd, without which no file can be written. Snappy and LZ4 fall back to Java code. */
-  void loadCompressors() throws NodeStartException {
+  void loadZstd() throws NodeStartException {
     if (!hasRoom(directory)) {
       // The node must start nevertheless, so that its operator can delete data.
       LOG.warn("The native libraries were not checked, because {} has no free space", directory);

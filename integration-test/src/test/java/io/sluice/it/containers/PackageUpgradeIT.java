@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.it.Build;
+import io.sluice.tools.local.Programs;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Upgrades the released packages of 0.5.0 on a machine that collects over OPC UA. */
 @NeedsEngine
@@ -21,10 +23,11 @@ class PackageUpgradeIT {
   private int counter;
 
   @BeforeEach
-  void runRelease050() throws Exception {
+  void runRelease050(@TempDir Path released) throws Exception {
     machine = new Machine(TestImage.tools());
     machine.copyPackages();
-    machine.copyPackages(Path.of(Build.run(".ci/released-packages", RELEASE_050)), "/root/old");
+    Programs.run(Build.root() + "/.ci/released-packages", RELEASE_050, released.toString());
+    machine.copyPackages(released, "/root/old");
     machine.run(
         """
         apt-get install -y ./old/*.deb

@@ -3,10 +3,10 @@ package io.sluice.it.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.sluice.it.Build;
 import io.sluice.it.Sql;
 import io.sluice.it.TestClusters;
 import io.sluice.tools.local.LocalNode;
+import io.sluice.tools.local.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +23,7 @@ class JavaUpdateIT {
   @Test
   void backupsContinue() throws Exception {
     Path java = CLUSTERS.folder().resolve("java");
-    Build.run("cp", "-a", System.getProperty("java.home"), java.toString());
+    Programs.run("cp", "-a", System.getProperty("java.home"), java.toString());
     LocalNode node =
         CLUSTERS
             .withEnvironment(

@@ -10,6 +10,7 @@ import io.sluice.it.TestClusters;
 import io.sluice.it.pipe.JoinableCloud;
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
+import io.sluice.tools.local.Programs;
 import io.sluice.tools.local.ScratchFolder;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -83,7 +84,12 @@ class PlatformsIT {
   private static LocalNode.Launcher launcher(ExternalProgram java, Path directory)
       throws Exception {
     Path home = java.path().getParent().getParent();
-    Build.run("cp", "-a", "docker/target/dist/lib", home.toString(), directory.toString());
+    Programs.run(
+        "cp",
+        "-a",
+        Build.environment().get("SLUICE_LIBRARIES"),
+        home.toString(),
+        directory.toString());
     return Build.launcher()
         .with(
             Map.of(

@@ -1,14 +1,14 @@
-package io.sluice.tools.bench;
+package io.sluice.tools.local;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
 /** Runs programs of the operating system. */
-final class Programs {
+public final class Programs {
   private Programs() {}
 
   /** Returns the output of a command, and throws if it fails. */
-  static String run(String... command) throws IOException {
+  public static String run(String... command) throws IOException {
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     String output =
         new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
