@@ -38,6 +38,12 @@ abstract class OutageCases extends ConsoleSteps {
     assertThat(browser.count("tbody tr")).isEqualTo(100);
     screenshot("fleet");
 
+    browser.awaitText(".fleet-versions", "simulated\n999 edges", "\n1 edge");
+    browser.click(".fleet-versions button:last-child");
+    Browser.eventually(() -> assertThat(browser.count("tbody tr")).isOne());
+    assertThat(browser.text("tbody tr")).contains("site01");
+    browser.click(".fleet-versions [aria-pressed=true]");
+
     browser.type("[type=search]", "SITE1098");
     browser.awaitText("tbody tr", "site1098");
     assertThat(browser.count("tbody tr")).isOne();

@@ -63,7 +63,11 @@ const COLUMNS = [
 
 /** @type {import("./view.js").ViewFactory} */
 export function edgeList(parameters, signal) {
-  const filter = { search: parameters.get("search") ?? "", state: parameters.get("state") ?? "" };
+  const filter = {
+    search: parameters.get("search") ?? "",
+    state: parameters.get("state") ?? "",
+    version: parameters.get("version") ?? "",
+  };
   /** @type {import("./view.js").LiveView} */
   const view = liveView(loadFleet, content, signal);
   const table = new Table({
@@ -100,15 +104,14 @@ export function edgeList(parameters, signal) {
       );
     }
     const shown = all.filter((sender) => matches(sender, filter));
-    const onFilter = (/** @type {string} */ state) => changeFilter({ state });
     return [
-      fleetSummary(all, problems, { state: filter.state, onFilter, onOpen: open }),
+      fleetSummary(all, problems, { ...filter, onFilter: changeFilter, onOpen: open }),
       h(
         "section",
         { class: "card edges" },
         shown.length > 0
           ? table.view(shown)
-          : emptyState("search", "No edge matches", "Change the search text or the state filter."),
+          : emptyState("search", "No edge matches", "Change the search text or the filters."),
       ),
     ];
   }
@@ -126,9 +129,9 @@ function open({ link }) {
 
 /**
  * @param {Sender} sender
- * @param {{search: string, state: string}} filter
+ * @param {{search: string, state: string, version: string}} filter
  */
-function matches({ name, state, row, problems }, filter) {
+function matches({ name, state, version, row, problems }, filter) {
   const search = filter.search.toLowerCase();
   const texts = [
     name,
@@ -142,6 +145,7 @@ function matches({ name, state, row, problems }, filter) {
   ];
   return (
     (!filter.state || filter.state === state) &&
+    (!filter.version || filter.version === version) &&
     texts.some((text) => text?.toLowerCase().includes(search))
   );
 }

@@ -12,6 +12,7 @@ import { compareNames } from "../ui/table.js";
  * @property {string} link the address of its page, which also identifies it
  * @property {string} name
  * @property {string} state
+ * @property {string} version of Sluice
  * @property {import("../ui/controls.js").Tone} tone
  * @property {number} rank the position of the state in {@link STATES}
  * @property {number | null} liveLagSeconds
@@ -88,6 +89,7 @@ function toSender(row, problems, now) {
     link: href("fleet", row.Status ? identity : { ...identity, address: row.Address ?? "" }),
     name: row.Name ?? row.Address ?? "unnamed",
     state: state.name,
+    version: row.Version || "Unknown",
     tone: problems[0] ? toneOf(problems[0]) : state.tone,
     problems,
     rank,

@@ -4,6 +4,7 @@ import { toneOf } from "../problems/problems.js";
 import { h } from "../ui/dom.js";
 import { formatAge, formatCount, plural } from "../ui/format.js";
 import { icon } from "../ui/icons.js";
+import { compareNames } from "../ui/table.js";
 import { STATES } from "./senders.js";
 
 /** @typedef {import("./senders.js").Sender} Sender */
@@ -16,10 +17,11 @@ const MAP_CELLS_MAX = 2000;
  * @param {import("../app/api.js").Row[]} problems
  * @param {object} options
  * @param {string} options.state the state by which the table is filtered, or ""
- * @param {(state: string) => void} options.onFilter
+ * @param {string} options.version the version of Sluice by which it is filtered, or ""
+ * @param {(change: {state?: string, version?: string}) => void} options.onFilter
  * @param {(sender: Sender) => void} options.onOpen
  */
-export function fleetSummary(senders, problems, { state, onFilter, onOpen }) {
+export function fleetSummary(senders, problems, { state, version, onFilter, onOpen }) {
   const tiles = STATES.map(({ name, tone }) => {
     const count = senders.filter((sender) => sender.state === name).length;
     return h(
@@ -27,7 +29,7 @@ export function fleetSummary(senders, problems, { state, onFilter, onOpen }) {
       {
         class: `tile ${count > 0 ? tone : ""}`,
         "aria-pressed": String(name === state),
-        onclick: () => onFilter(name === state ? "" : name),
+        onclick: () => onFilter({ state: name === state ? "" : name }),
       },
       h("strong", {}, formatCount(count)),
       name,
@@ -41,15 +43,49 @@ export function fleetSummary(senders, problems, { state, onFilter, onOpen }) {
       onclick: () => onOpen(sender),
     }),
   );
+  const admitted = senders.filter(({ row }) => row.State !== "REVOKED");
   return h(
     "section",
     { class: "card fleet-summary" },
-    verdict(
-      senders.filter(({ row }) => row.State !== "REVOKED"),
-      problems,
-    ),
+    verdict(admitted, problems),
     h("div", { class: "tiles", role: "group", "aria-label": "Filter by state" }, tiles),
     senders.length > 12 && h("div", { class: "fleet-map", "aria-hidden": "true" }, cells),
+    versionCounts(admitted, version, (chosen) => onFilter({ version: chosen })),
+  );
+}
+
+/**
+ * Counts the edges of each version of Sluice, the newest first.
+ * @param {Sender[]} senders
+ * @param {string} chosen remains listed after its last edge has been upgraded, so that the filter can be removed
+ * @param {(version: string) => void} onChoose
+ */
+function versionCounts(senders, chosen, onChoose) {
+  const groups = Map.groupBy(senders, ({ version }) => version);
+  if (chosen && !groups.has(chosen)) {
+    groups.set(chosen, []);
+  }
+  const buttons = [...groups]
+    .sort(([a], [b]) => compareNames(b, a))
+    .map(([version, edges]) =>
+      h(
+        "button",
+        {
+          "aria-pressed": String(version === chosen),
+          onclick: () => onChoose(version === chosen ? "" : version),
+        },
+        version,
+        h("span", { class: "muted" }, plural(edgeCount(edges), "edge")),
+      ),
+    );
+  return (
+    buttons.length > 0 &&
+    h(
+      "div",
+      { class: "row fleet-versions", role: "group", "aria-label": "Filter by version" },
+      h("span", { class: "muted" }, "Sluice versions"),
+      buttons,
+    )
   );
 }
 
