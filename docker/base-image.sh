@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
 # Builds a base image from this machine's own package sources, for machines that cannot pull from a registry:
-# docker/base-image.sh [NAME]. NAME is sluice-base unless given. An image of that name is kept as it is; remove it
+# docker/base-image.sh [NAME [PACKAGE,...]]. NAME is sluice-base unless given. An image of that name is kept as it is; remove it
 # (docker rmi NAME) to have it built anew. Takes root, a Debian or Ubuntu machine and a minute. It holds a Java 17
 # runtime, and the programs with which the tests break networks.
 set -euo pipefail
 
 name="${1:-sluice-base}"
-packages=ca-certificates-java,openjdk-17-jre-headless,iproute2,iptables,procps
+packages="ca-certificates-java,openjdk-17-jre-headless,iproute2,iptables,procps${2:+,$2}"
 
 die() { echo "base-image: $*" >&2; exit 1; }
 

@@ -6,8 +6,9 @@
   <packaging>pom</packaging>
   <name>Sluice docker</name>
   <description>Lays out target/dist: what the launcher runs in a checkout and what the image holds.</description>
-  <!-- The additions contain only libraries. Raise the last number if one of them changes while the first part does not. -->
+  <!-- These packages contain only libraries. If one of them changes, raise the last number. release.sh checks that. -->
   <properties>
+    <libraries.package.version>1</libraries.package.version>
     <cloud.package.version>${aws.version}-1</cloud.package.version>
     <opcua.package.version>${milo.version}-1</opcua.package.version>
   </properties>
@@ -32,7 +33,7 @@
             <goals><goal>clean</goal></goals>
             <configuration>
               <excludeDefaultDirectories>true</excludeDefaultDirectories>
-              <filesets><fileset><directory>${project.build.directory}</directory><includes><include>dist/**</include><include>checksums/**</include><include>**/sluice*.tar.gz*</include><include>**/*.deb</include></includes><excludes><exclude>dist/lib/.built</exclude></excludes></fileset></filesets>
+              <filesets><fileset><directory>${project.build.directory}</directory><includes><include>dist/**</include><include>checksums/**</include><include>archive/**</include><include>**/sluice*.tar.gz*</include><include>**/*.deb</include></includes><excludes><exclude>dist/lib/.built</exclude></excludes></fileset></filesets>
             </configuration>
           </execution>
         </executions>
@@ -80,7 +81,7 @@
                 <resource><directory>${project.basedir}/../backup-s3/target/lib</directory><targetPath>lib/cloud</targetPath></resource>
                 <resource><directory>${project.basedir}/../datanode/opcua/target/lib</directory><targetPath>lib/opcua</targetPath></resource>
                 <resource><directory>${project.basedir}/../conf</directory><targetPath>conf</targetPath></resource>
-                <resource><directory>${project.basedir}/..</directory><includes><include>sluice</include><include>LICENSE</include><include>NOTICE</include><include>README.md</include><include>CHANGELOG.md</include><include>CONTRIBUTING.md</include></includes></resource>
+                <resource><directory>${project.basedir}/..</directory><includes><include>sluice</include><include>LICENSE</include><include>NOTICE</include><include>README.md</include><include>CHANGELOG.md</include><include>CONTRIBUTING.md</include><include>SECURITY.md</include></includes></resource>
                 <resource><directory>${project.basedir}/../target</directory><includes><include>sbom.cdx.json</include></includes></resource>
                 <resource><directory>${project.basedir}/../docs</directory><targetPath>docs</targetPath></resource>
                 <resource><directory>${project.basedir}/../monitoring</directory><targetPath>monitoring</targetPath></resource>
@@ -105,10 +106,25 @@
                 <echo file="${project.build.directory}/dist/VERSION" message="${about.version} (${about.build})${line.separator}"/>
                 <!-- JLine and ANTLR 4.9 name only "The BSD License". Their texts have three clauses. -->
                 <replace file="${project.build.directory}/dist/sbom.cdx.json" token="BSD-4-Clause" value="BSD-3-Clause"/>
+                <!-- The client tools reach the jars that they share with the server through the manifest of one jar. -->
+                <property name="cli" location="${project.build.directory}/dist/lib/cli"/>
+                <fileset id="shared" dir="${cli}/../server"><present targetdir="${cli}"/></fileset>
+                <manifestclasspath property="shared.path" jarfile="${cli}/sluice-shared.jar">
+                  <classpath><fileset refid="shared"/></classpath>
+                </manifestclasspath>
+                <delete><fileset dir="${cli}"><present targetdir="${cli}/../server"/></fileset></delete>
+                <jar destfile="${cli}/sluice-shared.jar" modificationtime="2026-01-01T00:00:00.000 +0000">
+                  <manifest><attribute name="Class-Path" value="${shared.path}"/><attribute name="Created-By" value="Sluice"/></manifest>
+                </jar>
+                <!-- Only a copy gets a fixed time, because Java recognizes an outdated class archive by the times of its jars. -->
+                <property name="copy" location="${project.build.directory}/archive"/>
+                <copy todir="${copy}"><fileset dir="${project.build.directory}/dist" excludes="lib/.built"/></copy>
+                <touch datetime="${project.build.outputTimestamp}" pattern="yyyy-MM-dd'T'HH:mm:ssX"><fileset dir="${copy}"/></touch>
                 <tar destfile="${archive}" compression="gzip" longfile="posix">
-                  <tarfileset dir="${project.build.directory}/dist" prefix="${release}" excludes="sluice,lib/.built"/>
-                  <tarfileset dir="${project.build.directory}/dist" prefix="${release}" includes="sluice" filemode="755"/>
+                  <tarfileset dir="${copy}" prefix="${release}" excludes="sluice"/>
+                  <tarfileset dir="${copy}" prefix="${release}" includes="sluice" filemode="755"/>
                 </tar>
+                <delete dir="${copy}"/>
                 <checksum file="${archive}" algorithm="SHA-256" fileext=".sha256" pattern="{0}  {1}" forceoverwrite="true"/>
                 <!-- The files with which a node of the Debian package runs: see debian/activate. -->
                 <checksum algorithm="SHA-256" todir="${project.build.directory}/checksums" pattern="{0}  {3}">
@@ -142,24 +158,26 @@
           </execution>
         </executions>
       </plugin>
-      <!-- The Debian package, target/sluice_VERSION_all.deb. It is not compressed, because it consists mostly of jars. -->
+      <!-- The Debian packages. They are not compressed, because they consist mostly of jars. -->
       <plugin>
         <groupId>org.vafer</groupId><artifactId>jdeb</artifactId><version>1.15</version>
+        <configuration>
+          <skipPOMs>false</skipPOMs>
+          <attach>false</attach>
+          <compression>none</compression>
+        </configuration>
         <executions>
           <execution>
             <id>debian-package</id>
             <phase>${release.phase}</phase>
             <goals><goal>jdeb</goal></goals>
             <configuration>
-              <skipPOMs>false</skipPOMs>
-              <attach>false</attach>
-              <compression>none</compression>
               <deb>${project.build.directory}/sluice_${project.version}_all.deb</deb>
               <controlDir>${project.basedir}/debian/control</controlDir>
               <dataSet>
                 <data>
                   <type>directory</type><src>${project.build.directory}/dist</src>
-                  <includes>VERSION,conf/*.properties,conf/logback.xml,lib/server/*.jar,lib/cli/*.jar,lib/*/sluice-*.jar</includes>
+                  <includes>VERSION,conf/*.properties,conf/logback.xml,lib/*/sluice-*.jar</includes>
                   <mapper><type>perm</type><prefix>/usr/lib/sluice/installed</prefix></mapper>
                 </data>
                 <data>
@@ -190,7 +208,11 @@
                 </data>
                 <data>
                   <type>files</type><dst>/lib/systemd/system</dst>
-                  <paths><path>${project.build.directory}/sluice.service</path><path>${project.basedir}/debian/sluice@.service</path></paths>
+                  <paths><path>${project.build.directory}/sluice.service</path><path>${project.basedir}/debian/sluice@.service</path><path>${project.basedir}/debian/sluice-activate.service</path><path>${project.basedir}/debian/sluice-activate.timer</path></paths>
+                </data>
+                <data>
+                  <type>link</type><symlink>true</symlink>
+                  <linkName>/lib/systemd/system/timers.target.wants/sluice-activate.timer</linkName><linkTarget>../sluice-activate.timer</linkTarget>
                 </data>
                 <data>
                   <type>directory</type><src>${project.build.directory}/dist</src>
@@ -201,13 +223,26 @@
             </configuration>
           </execution>
           <execution>
+            <id>debian-libraries-package</id>
+            <phase>${release.phase}</phase>
+            <goals><goal>jdeb</goal></goals>
+            <configuration>
+              <deb>${project.build.directory}/sluice-libraries_${libraries.package.version}_all.deb</deb>
+              <controlDir>${project.basedir}/debian/libraries-control</controlDir>
+              <dataSet>
+                <data>
+                  <type>directory</type><src>${project.build.directory}/dist</src>
+                  <includes>lib/server/*.jar,lib/cli/*.jar</includes><excludes>**/sluice-*.jar</excludes>
+                  <mapper><type>perm</type><prefix>/usr/lib/sluice/installed</prefix></mapper>
+                </data>
+              </dataSet>
+            </configuration>
+          </execution>
+          <execution>
             <id>debian-cloud-package</id>
             <phase>${release.phase}</phase>
             <goals><goal>jdeb</goal></goals>
             <configuration>
-              <skipPOMs>false</skipPOMs>
-              <attach>false</attach>
-              <compression>none</compression>
               <deb>${project.build.directory}/cloud/sluice-cloud_${cloud.package.version}_all.deb</deb>
               <controlDir>${project.basedir}/debian/cloud-control</controlDir>
               <dataSet>
@@ -224,9 +259,6 @@
             <phase>${release.phase}</phase>
             <goals><goal>jdeb</goal></goals>
             <configuration>
-              <skipPOMs>false</skipPOMs>
-              <attach>false</attach>
-              <compression>none</compression>
               <deb>${project.build.directory}/opcua/sluice-opcua_${opcua.package.version}_all.deb</deb>
               <controlDir>${project.basedir}/debian/opcua-control</controlDir>
               <dataSet>

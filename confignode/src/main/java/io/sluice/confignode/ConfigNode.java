@@ -126,7 +126,7 @@ public final class ConfigNode implements AutoCloseable {
     NodeFolder folder = open(new NodeFolder(options.folder()));
     folder.discardIfTentative();
     Optional<NodeIdentity> known = folder.identity();
-    checkName(known);
+    NodeFolder.requireCluster(options.folder(), options.clusterName());
     if (known.isPresent()) {
       folder.requireLog(known.get().clusterId());
     }
@@ -228,19 +228,6 @@ public final class ConfigNode implements AutoCloseable {
     }
     folder.confirm(identity.clusterId());
     founding.complete(handler);
-  }
-
-  private void checkName(Optional<NodeIdentity> known) throws IOException {
-    if (known.isPresent() && !known.get().clusterName().equals(options.clusterName())) {
-      throw new IOException(
-          "directory "
-              + options.folder()
-              + " belongs to cluster "
-              + known.get().clusterName()
-              + ", but cluster_name is "
-              + options.clusterName()
-              + ". Restore the previous cluster_name, or choose another directory.");
-    }
   }
 
   private boolean foundsCluster() {

@@ -29,19 +29,30 @@ public final class ConfigNodeRole implements NodeRole {
   }
 
   @Override
+  public void dryRun(Settings settings) throws IOException {
+    checkPorts(settings, PortCheck::requireFreeAfterStop);
+    NodeFolder.requireCluster(
+        settings.folder(Parameters.CN_SYSTEM_DIR), settings.get(Parameters.CLUSTER_NAME));
+  }
+
+  private static void checkPorts(Settings settings, PortCheck.Rule rule) throws IOException {
+    for (var port :
+        List.of(
+            Parameters.CN_INTERNAL_PORT,
+            Parameters.CN_CONSENSUS_PORT,
+            Parameters.CN_METRICS_PORT)) {
+      rule.require(settings, Parameters.CN_INTERNAL_ADDRESS, port);
+    }
+  }
+
+  @Override
   public AutoCloseable start(Settings settings, Reconfiguration reconfiguration, NodeFault fault)
       throws NodeStartException {
     ClusterCertificates certificates = ClusterCertificates.open(settings, reconfiguration);
     MetricsEndpoint metrics = null;
     boolean started = false;
     try {
-      for (var port :
-          List.of(
-              Parameters.CN_INTERNAL_PORT,
-              Parameters.CN_CONSENSUS_PORT,
-              Parameters.CN_METRICS_PORT)) {
-        PortCheck.requireFree(settings, Parameters.CN_INTERNAL_ADDRESS, port);
-      }
+      checkPorts(settings, PortCheck::requireFree);
       metrics =
           new MetricsEndpoint(
               settings.get(Parameters.CN_INTERNAL_ADDRESS),

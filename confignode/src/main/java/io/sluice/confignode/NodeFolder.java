@@ -135,6 +135,20 @@ final class NodeFolder implements AutoCloseable {
    * @throws IOException in one readable line when the file is corrupt or of another release
    */
   Optional<NodeIdentity> identity() throws IOException {
+    return identityIn(folder);
+  }
+
+  /** Rejects the directory of a cluster with another name. Another process may have locked it. */
+  static void requireCluster(Path folder, String clusterName) throws IOException {
+    String stored = identityIn(folder).map(NodeIdentity::clusterName).orElse(clusterName);
+    if (!stored.equals(clusterName)) {
+      throw new IOException(
+          "directory %s belongs to cluster %s, but cluster_name is %s. Restore the previous cluster_name, or choose another directory."
+              .formatted(folder, stored, clusterName));
+    }
+  }
+
+  private static Optional<NodeIdentity> identityIn(Path folder) throws IOException {
     Path file = folder.resolve(IDENTITY);
     if (!Files.exists(file)) {
       return Optional.empty();

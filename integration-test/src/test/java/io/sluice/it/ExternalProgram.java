@@ -14,10 +14,12 @@ import java.util.stream.Stream;
 
 /** The programs of other projects that tests run, each named after its command. */
 public enum ExternalProgram {
+  APT_FTPARCHIVE("apt-utils"),
   CHROMIUM("chromium"),
   CHROMEDRIVER("chromium-driver"),
   CURL("curl"),
   DOCKER_COMPOSE("docker-compose"),
+  GPG("gnupg"),
   HAPROXY("haproxy"),
   MOSQUITTO("mosquitto"),
   MOSQUITTO_PUB("mosquitto-clients"),
@@ -59,7 +61,7 @@ public enum ExternalProgram {
 
   /** Returns the programs that apt-get can install. docs/testing.md covers the others. */
   public static ExternalProgram[] inDebian() {
-    return EnumSet.range(CHROMIUM, TINYPROXY).toArray(ExternalProgram[]::new);
+    return EnumSet.range(APT_FTPARCHIVE, TINYPROXY).toArray(ExternalProgram[]::new);
   }
 
   public static List<String> missingPackages(ExternalProgram... programs) {
@@ -81,6 +83,7 @@ public enum ExternalProgram {
       case PANDAS -> inCache("csv-readers/bin/python");
       case DUCKDB -> inCache("csv-readers/bin/duckdb");
       case JAVA_21, JAVA_25, JAVA_ARMHF, JAVA_ARM64 -> inCache(debianPackage + "/bin/java");
+      case APT_FTPARCHIVE -> onPath("apt-ftparchive");
       case DOCKER_COMPOSE, PROMETHEUS_ALERTMANAGER -> onPath(debianPackage);
       default -> onPath(name().toLowerCase(Locale.ROOT));
     };

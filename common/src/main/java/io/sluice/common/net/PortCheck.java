@@ -6,13 +6,56 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Checks a node's ports before anything is opened, so that the error names the parameter of a taken
  * one.
  */
 public final class PortCheck {
+  private static final String LISTENING = "0A";
+
+  /** One of the checks of this class. */
+  @FunctionalInterface
+  public interface Rule {
+    void require(Settings settings, Parameter<String> address, Parameter<Integer> port)
+        throws IOException;
+  }
+
   private PortCheck() {}
+
+  /**
+   * Checks a port for the next start of a node that may be running. A listener of this user counts
+   * as that node.
+   */
+  public static void requireFreeAfterStop(
+      Settings settings, Parameter<String> address, Parameter<Integer> port) throws IOException {
+    ownAddress(settings.get(address), address);
+    List<String> users = listeningUsers(settings.get(port));
+    if (!users.isEmpty()
+        && !users.contains(Files.getAttribute(Path.of("/proc/self"), "unix:uid").toString())) {
+      requireFree(settings, address, port);
+    }
+  }
+
+  /** Returns the IDs of the users who listen on a port. Only Linux provides them. */
+  private static List<String> listeningUsers(int port) throws IOException {
+    List<String> sockets = new ArrayList<>();
+    for (Path table : List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"))) {
+      if (Files.isReadable(table)) {
+        sockets.addAll(Files.readAllLines(table));
+      }
+    }
+    String suffix = ":%04X".formatted(port);
+    return sockets.stream()
+        .map(line -> line.strip().split(" +", -1))
+        .filter(fields -> fields[1].endsWith(suffix) && fields[3].equals(LISTENING))
+        .map(fields -> fields[7])
+        .toList();
+  }
 
   /**
    * @throws IOException in one line that says what to do

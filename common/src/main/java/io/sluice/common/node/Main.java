@@ -3,8 +3,6 @@ package io.sluice.common.node;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
 import io.sluice.common.config.SettingsException;
-import io.sluice.common.config.StartCheck;
-import io.sluice.common.config.StoredSettings;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.file.FileTrouble;
 import io.sluice.common.thread.Lane;
@@ -15,8 +13,6 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,13 +48,7 @@ public final class Main {
     PrintStream out = System.out;
     SLF4JBridgeHandler.removeHandlersForRootLogger();
     SLF4JBridgeHandler.install();
-    List<String> roles =
-        switch (arguments.length == 1 ? arguments[0] : "") {
-          case "confignode" -> List.of("confignode");
-          case "datanode" -> List.of("datanode");
-          case "standalone" -> List.of("confignode", "datanode");
-          default -> List.of();
-        };
+    List<String> roles = NodeRole.ofProcess(arguments.length == 1 ? arguments[0] : "");
     if (roles.isEmpty()) {
       System.err.println("usage: Main confignode | datanode | standalone");
       System.exit(EXIT_USAGE);
@@ -81,29 +71,17 @@ public final class Main {
     main.stopped.await();
   }
 
-  private static Path home() {
+  static Path home() {
     return Path.of(System.getProperty("sluice.home", ""));
   }
 
   private synchronized void start(List<String> roles) throws NodeStartException {
-    Path conf = Path.of(System.getProperty("sluice.conf", "conf"));
-    Path home = home();
-    Reconfiguration.Source source = () -> Settings.read(conf, home, System.getenv());
     Reconfiguration reconfiguration;
     Settings settings;
     try {
-      new UnfinishedCommand(home).requireNone();
-      Settings fromFiles = source.read();
-      StartCheck.run(fromFiles, roles);
-      var libraries = new NativeLibraries(home.resolve("run/native-" + String.join("-", roles)));
-      if (roles.contains("datanode")) {
-        libraries.loadZstd();
-      }
-      reconfiguration = new Reconfiguration(source, fromFiles, StoredSettings.of(fromFiles, roles));
+      reconfiguration =
+          StartConfiguration.load(home(), roles, "run/native-" + String.join("-", roles));
       settings = reconfiguration.running();
-      for (String name : roles) {
-        role(name).check(settings);
-      }
       for (String role : roles) {
         protectSecrets(
             settings.folder(
@@ -121,7 +99,7 @@ public final class Main {
       Part part = new Part(name);
       markRemoved(name, false);
       try {
-        part.node = role(name).start(settings, reconfiguration, part);
+        part.node = NodeRole.named(name).start(settings, reconfiguration, part);
         running.push(part);
       } catch (NodeStartException e) {
         if (!part.removed || running.isEmpty()) {
@@ -214,15 +192,6 @@ public final class Main {
     LOG.error("this node ends: {}", why);
     System.err.println("sluice: this node ends: " + why);
     new Thread(() -> System.exit(EXIT_FAULT), "fault").start();
-  }
-
-  private static NodeRole role(String name) throws NodeStartException {
-    Optional<NodeRole> found =
-        ServiceLoader.load(NodeRole.class).stream()
-            .map(ServiceLoader.Provider::get)
-            .filter(role -> role.name().equals(name))
-            .findFirst();
-    return found.orElseThrow(() -> new NodeStartException("no " + name + " on the class path"));
   }
 
   /** The orderly shutdown of a running node. */

@@ -1,12 +1,34 @@
 package io.sluice.common.node;
 
 import io.sluice.common.config.Settings;
+import io.sluice.common.config.SettingsException;
+import java.io.IOException;
+import java.util.List;
+import java.util.ServiceLoader;
 
 /**
  * A part that a process can play; found by {@link java.util.ServiceLoader}, so that one main starts
  * them all.
  */
 public interface NodeRole {
+  /** Returns the names of the roles that a kind of process plays, or none for an unknown kind. */
+  static List<String> ofProcess(String kind) {
+    return switch (kind) {
+      case "confignode", "datanode" -> List.of(kind);
+      case "standalone" -> List.of("confignode", "datanode");
+      default -> List.of();
+    };
+  }
+
+  /** Finds a role on the class path. */
+  static NodeRole named(String name) throws NodeStartException {
+    return ServiceLoader.load(NodeRole.class).stream()
+        .map(ServiceLoader.Provider::get)
+        .filter(role -> role.name().equals(name))
+        .findFirst()
+        .orElseThrow(() -> new NodeStartException("no " + name + " on the class path"));
+  }
+
   /** As on the command line: {@code confignode} or {@code datanode}. */
   String name();
 
@@ -15,6 +37,12 @@ public interface NodeRole {
    * written anything, so that the operator can still correct values such as the cluster's name.
    */
   default void check(Settings settings) throws NodeStartException {}
+
+  /**
+   * Rejects the settings and configuration files that {@link #start} would reject. It changes
+   * nothing, and the node may be running.
+   */
+  void dryRun(Settings settings) throws IOException, SettingsException;
 
   /**
    * Starts it and returns when it serves.

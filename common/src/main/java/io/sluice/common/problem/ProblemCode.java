@@ -251,6 +251,12 @@ public enum ProblemCode {
       InCause.NONE,
       10,
       "Delete series that are not needed, or give the node a larger heap."),
+  UPGRADE_REFUSED(
+      Origin.NODE,
+      Severity.WARNING,
+      InCause.NONE,
+      0,
+      "Correct what the text names. The machine repeats the upgrade daily, or at once with sudo sluice activate."),
   CLOCK(
       Origin.NODE,
       Severity.CRITICAL,

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ConfiguredCollectors implements Reconfiguration.Listener {
   private static final Logger LOG = LoggerFactory.getLogger(ConfiguredCollectors.class);
-  private static final ReloadedFile.Kind<List<CollectorSettings>> FILE =
+  static final ReloadedFile.Kind<List<CollectorSettings>> FILE =
       new ReloadedFile.Kind<>(
           "opcua", CollectorsParser::parse, ProblemCode.COLLECTOR_FILE, /* essential= */ false);
   private static final long REFRESH_MS = 1_000;

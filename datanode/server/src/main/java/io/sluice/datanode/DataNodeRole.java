@@ -1,7 +1,9 @@
 package io.sluice.datanode;
 
 import io.sluice.common.config.Settings;
+import io.sluice.common.config.SettingsException;
 import io.sluice.common.file.FileTrouble;
+import io.sluice.common.net.PortCheck;
 import io.sluice.common.node.ClusterCertificates;
 import io.sluice.common.node.NodeFault;
 import io.sluice.common.node.NodeRole;
@@ -26,6 +28,14 @@ public final class DataNodeRole implements NodeRole {
     } catch (IOException | ProvisioningException e) {
       throw new NodeStartException(FileTrouble.textOf(e), e);
     }
+  }
+
+  @Override
+  public void dryRun(Settings settings) throws IOException, SettingsException {
+    new NodeOptions(settings).checkPorts(PortCheck::requireFreeAfterStop);
+    NodeOptions.senderRules(settings, NodeCertificates.open(settings).identity());
+    MqttStartup.dryRun(settings);
+    ConfiguredCollectors.FILE.dryRun(settings);
   }
 
   @Override

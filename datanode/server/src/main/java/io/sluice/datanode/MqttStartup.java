@@ -1,11 +1,13 @@
 package io.sluice.datanode;
 
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.common.config.MqttParameters;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
 import io.sluice.common.node.NodeProblems;
 import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.ingest.IngestThreads;
 import io.sluice.datanode.lineprotocol.LineWriter;
@@ -46,7 +48,9 @@ final class MqttStartup {
       IngestThreads threads)
       throws IOException {
     Settings settings = node.settings;
-    Optional<BrokerOptions> broker = broker(settings, cluster);
+    // Every broker must accept 23 letters and digits.
+    String clientId = "sluice%.8sn%d".formatted(cluster.joined.clusterId(), cluster.nodeId());
+    Optional<BrokerOptions> broker = broker(settings, clientId);
     if (!settings.get(MqttParameters.ENABLED) && broker.isEmpty()) {
       return;
     }
@@ -88,14 +92,26 @@ final class MqttStartup {
     }
   }
 
-  private static Optional<BrokerOptions> broker(Settings settings, ClusterServices cluster)
+  /** Fails if the settings or the rules would prevent a start. */
+  static void dryRun(Settings settings) throws IOException {
+    if (broker(settings, "sluice").isPresent() || settings.get(MqttParameters.ENABLED)) {
+      RULES.dryRun(settings);
+      parser(
+          settings,
+          new LineWriter(
+              settings.precision(),
+              new SimpleMeterRegistry(),
+              WallClock.SYSTEM,
+              MonotonicClock.SYSTEM));
+    }
+  }
+
+  private static Optional<BrokerOptions> broker(Settings settings, String clientId)
       throws IOException {
     if (settings.isRehearsal()) {
       // It would take the session of the original, and acknowledge its messages.
       return Optional.empty();
     }
-    // Every broker must accept 23 letters and digits.
-    String clientId = "sluice%.8sn%d".formatted(cluster.joined.clusterId(), cluster.nodeId());
     try {
       return BrokerOptions.of(settings, clientId);
     } catch (IllegalArgumentException e) {

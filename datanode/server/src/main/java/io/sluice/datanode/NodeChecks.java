@@ -6,6 +6,7 @@ import io.sluice.common.config.MqttParameters;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
 import io.sluice.common.device.NodeReadings;
+import io.sluice.common.file.FileTrouble;
 import io.sluice.common.node.LastBackup;
 import io.sluice.common.node.NodeProblems;
 import io.sluice.common.pipe.FindingConverter;
@@ -24,6 +25,9 @@ import io.sluice.datanode.problem.Forecasts;
 import io.sluice.datanode.problem.LossWatch;
 import io.sluice.datanode.problem.RestartWatch;
 import io.sluice.datanode.session.WriteProblems;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -146,6 +150,7 @@ final class NodeChecks {
     checks.put(
         ProblemCode.UNKNOWN_REGIONS,
         () -> when(unknown.count() > 0, "the disk has regions that belong to no database"));
+    checks.put(ProblemCode.UPGRADE_REFUSED, NodeChecks::refusedUpgrade);
     checks.put(ProblemCode.SCHEMA_MEMORY, this::fullSchemaMemory);
     checks.put(ProblemCode.REPLICA_DOWN, this::failedReplica);
     checks.put(
@@ -196,6 +201,22 @@ final class NodeChecks {
 
   private static Optional<String> when(boolean wrong, String text) {
     return wrong ? Optional.of(text) : Optional.empty();
+  }
+
+  /** The Debian package writes this file into the directory of the version that stays active. */
+  private static Optional<String> refusedUpgrade() {
+    Path file = Path.of(System.getProperty("sluice.libraries", "lib")).resolveSibling("refusal");
+    try {
+      // On a full disk, the file stays empty.
+      return Files.exists(file)
+          ? Files.readString(file)
+              .lines()
+              .findFirst()
+              .or(() -> Optional.of("a new version was not activated"))
+          : Optional.empty();
+    } catch (IOException e) {
+      return Optional.of("a new version was not activated: " + FileTrouble.textOf(e));
+    }
   }
 
   private Optional<String> lowDisk() {

@@ -5,6 +5,7 @@ import io.sluice.common.config.Settings;
 import io.sluice.common.config.SettingsException;
 import io.sluice.common.metrics.MetricsEndpoint;
 import io.sluice.common.net.NodeTls;
+import io.sluice.common.net.PortCheck;
 import io.sluice.common.node.ClusterCertificates;
 import io.sluice.common.node.Reconfiguration;
 import io.sluice.common.thread.Lane;
@@ -50,7 +51,7 @@ final class NodeEnvironment {
     this.clusterCertificates = resources.add(clusterCertificates);
     tls = clusterCertificates.tls();
     options = new NodeOptions(settings);
-    options.requireFreePorts();
+    options.checkPorts(PortCheck::requireFree);
     warnIfReduced(options.connections());
     try {
       certificates = NodeCertificates.open(settings);

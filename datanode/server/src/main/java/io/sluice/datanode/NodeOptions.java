@@ -58,20 +58,20 @@ record NodeOptions(Settings settings) {
   /**
    * @throws IOException naming the first port that is taken
    */
-  void requireFreePorts() throws IOException {
-    PortCheck.requireFree(settings, Parameters.DN_RPC_ADDRESS, Parameters.DN_RPC_PORT);
+  void checkPorts(PortCheck.Rule rule) throws IOException {
+    rule.require(settings, Parameters.DN_RPC_ADDRESS, Parameters.DN_RPC_PORT);
     if (settings.get(RestParameters.ENABLED)) {
-      PortCheck.requireFree(settings, Parameters.DN_RPC_ADDRESS, RestParameters.PORT);
+      rule.require(settings, Parameters.DN_RPC_ADDRESS, RestParameters.PORT);
     }
     if (settings.get(MqttParameters.ENABLED)) {
-      PortCheck.requireFree(settings, MqttParameters.HOST, MqttParameters.PORT);
+      rule.require(settings, MqttParameters.HOST, MqttParameters.PORT);
     }
     for (Parameter<Integer> port :
         List.of(
             Parameters.DN_INTERNAL_PORT,
             Parameters.DN_CONSENSUS_PORT,
             Parameters.DN_METRICS_PORT)) {
-      PortCheck.requireFree(settings, Parameters.DN_INTERNAL_ADDRESS, port);
+      rule.require(settings, Parameters.DN_INTERNAL_ADDRESS, port);
     }
   }
 

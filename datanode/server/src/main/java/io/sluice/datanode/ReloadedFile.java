@@ -62,6 +62,23 @@ final class ReloadedFile<T> implements Reconfiguration.Listener, Supplier<T> {
     T read(Path file) throws IOException {
       return ReloadedFile.read(file, parser).value();
     }
+
+    /** Fails if the file would prevent a start. */
+    void dryRun(Settings settings) throws IOException {
+      try {
+        read(file(settings));
+      } catch (IOException e) {
+        fallback(settings, e);
+      }
+    }
+
+    /** Returns the content that applies at a start in place of a file with a mistake. */
+    private Content<T> fallback(Settings settings, IOException mistake) throws IOException {
+      if (essential && !Files.exists(acceptedCopy(settings))) {
+        throw mistake;
+      }
+      return ReloadedFile.read(acceptedCopy(settings), parser);
+    }
   }
 
   private record Content<T>(String text, T value) {}
@@ -74,10 +91,7 @@ final class ReloadedFile<T> implements Reconfiguration.Listener, Supplier<T> {
     try {
       accept(read(file, kind.parser));
     } catch (IOException e) {
-      if (kind.essential && !Files.exists(copy)) {
-        throw e;
-      }
-      accepted = read(copy, kind.parser);
+      accepted = kind.fallback(settings, e);
       String problem =
           e.getMessage()
               + ". The last accepted version applies. Correct the file and run LOAD CONFIGURATION.";

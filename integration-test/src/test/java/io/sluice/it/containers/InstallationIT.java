@@ -3,9 +3,11 @@ package io.sluice.it.containers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.containers.GenericContainer;
 
 /** Installs the Debian package on a machine without systemd, and starts the image. */
@@ -13,13 +15,14 @@ import org.testcontainers.containers.GenericContainer;
 @Tag("fleet")
 class InstallationIT {
   @Test
-  void thePackageKeepsDataAndConfigurationThroughUpgradeAndRemoval() throws Exception {
+  void thePackageKeepsDataAndConfigurationThroughUpgradeAndRemoval(@TempDir Path next)
+      throws Exception {
     try (var machine = new Machine(TestImage.tools())) {
       machine.copyPackages();
 
       machine.run(
           """
-          apt-get install -y ./sluice_*.deb
+          apt-get install -y ./sluice_*.deb ./sluice-libraries_*.deb
           sed -i 's/^dn_rpc_port=.*/dn_rpc_port=6700/' /etc/sluice/iotdb-datanode.properties
           echo 'SLUICE_cluster_name="site17"' >/etc/sluice/box.env
           sluice start
@@ -30,16 +33,9 @@ class InstallationIT {
       assertThat(machine.run("cat /var/log/sluice/standalone/node.log")).contains("ready");
       String before = machine.run("sluice status");
 
-      machine.run(
-          """
-          dpkg-deb --raw-extract sluice_*.deb next
-          sed -i 's/^Version: .*/&+1/' next/DEBIAN/control
-          echo '# new' | tee -a next/etc/sluice/*.properties
-          echo '9.9.9 (next)' >next/usr/lib/sluice/installed/VERSION
-          (cd next/usr/lib/sluice/installed; sed -i "/  VERSION$/c$(sha256sum VERSION)" SHA256SUMS)
-          dpkg-deb -Znone --build next next.deb
-          apt-get install -y -o Dpkg::Options::=--force-confold ./next.deb
-          """);
+      NextRelease.write(next);
+      machine.copyPackages(next, "/root/next");
+      machine.run("apt-get install -y -o Dpkg::Options::=--force-confold ./next/sluice_*.deb");
       assertThat(machine.run("sluice status")).startsWith("standalone runs").isNotEqualTo(before);
       assertThat(machine.run("ls /usr/lib/sluice/versions")).matches("9.9.9-\\w+");
       assertThat(machine.run("grep -h ^OOMPolicy /lib/systemd/system/sluice*"))
@@ -48,12 +44,12 @@ class InstallationIT {
       String query = "SELECT flow FROM root.plant.pump; SHOW VARIABLES";
       assertThat(machine.run("sluice cli -p 6700 -e '" + query + "'")).contains("21.5", "site17");
 
-      machine.run("apt-get remove -y sluice");
+      machine.run("apt-get remove -y sluice sluice-libraries");
       assertThat(machine.run("pgrep java || ls -d /usr/bin/sluice /usr/lib/sluice || true"))
           .isEmpty();
       machine.run("test -f /etc/sluice/iotdb-datanode.properties; apt-get purge -y sluice");
 
-      machine.run("apt-get install -y ./sluice_*.deb; sluice start");
+      machine.run("apt-get install -y ./sluice_*.deb ./sluice-libraries_*.deb; sluice start");
       assertThat(machine.run("sluice cli -e '" + query + "'")).contains("21.5");
       assertThat(machine.run("find /var/lib/sluice/data ! -user sluice")).isEmpty();
     }

@@ -1,36 +1,27 @@
 package io.sluice.it.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import io.sluice.it.Build;
-import io.sluice.tools.local.Programs;
-import java.nio.file.Path;
-import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Upgrades the released packages of 0.5.0 on a machine that collects over OPC UA. */
 @NeedsEngine
 @Tag("fleet")
 class PackageUpgradeIT {
-  private static final String RELEASE_050 = "fcf27acf";
-
   private Machine machine;
   private int counter;
 
   @BeforeEach
-  void runRelease050(@TempDir Path released) throws Exception {
+  void runRelease050() throws Exception {
     machine = new Machine(TestImage.tools());
     machine.copyPackages();
-    Programs.run(Build.root() + "/.ci/released-packages", RELEASE_050, released.toString());
-    machine.copyPackages(released, "/root/old");
+    machine.installRelease050();
     machine.run(
         """
-        apt-get install -y ./old/*.deb
         cp -r /usr/lib/sluice plc
         echo 'Press Count=0' >values
         tail -f values | plc/sluice opcua simulate 4840 >access 2>plc.log &
@@ -49,8 +40,7 @@ class PackageUpgradeIT {
 
   @Test
   void theCommandOfTheManualUpgradesAllPackages() throws Exception {
-    String command = Build.codeBlock("operate/upgrades.md", "apt install");
-    assertThat(machine.run(command.replace("sudo apt install", "apt install -y") + "\n"))
+    assertThat(machine.follow("operate/upgrades.md", "apt install", Map.of()))
         .doesNotContain("not activated");
 
     assertRuns(newVersion());
@@ -59,7 +49,9 @@ class PackageUpgradeIT {
   }
 
   @Test
-  void theCommandOfTheEarlierManualKeepsBothAdditions() throws Exception {
+  void anUpgradeWithoutTheAdditionsKeepsThem() throws Exception {
+    assertThat(machine.run("apt-get install -y ./sluice_*.deb 2>&1 || true"))
+        .contains("PreDepends: sluice-libraries");
     upgradeMainPackage();
 
     assertRuns(newVersion());
@@ -85,7 +77,8 @@ class PackageUpgradeIT {
   }
 
   private String upgradeMainPackage() throws Exception {
-    return machine.run("apt-get install -y -o Dpkg::Options::=--force-confold ./sluice_*.deb 2>&1");
+    return machine.run(
+        "apt-get install -y -o Dpkg::Options::=--force-confold ./sluice_*.deb ./sluice-libraries_*.deb 2>&1");
   }
 
   private String newVersion() throws Exception {
@@ -101,13 +94,7 @@ class PackageUpgradeIT {
     counter++;
     String value = counter + "234567";
     machine.run("echo 'Press Count=" + value + "' >>values");
-    await()
-        .atMost(Duration.ofMinutes(1))
-        .pollInterval(Duration.ofSeconds(1))
-        .untilAsserted(
-            () ->
-                assertThat(machine.run("sluice cli -e 'SELECT LAST ** FROM root.plant'"))
-                    .contains(value));
+    machine.awaitOutput("sluice cli -e 'SELECT LAST ** FROM root.plant'", value);
     assertThat(checkBucket()).contains("Connection refused");
   }
 

@@ -87,6 +87,27 @@ class ReleaseIT {
   }
 
   @Test
+  void itHasEachJarOnce() throws Exception {
+    try (Stream<Path> files = Files.walk(unpacked.resolve("lib"))) {
+      assertThat(files.filter(Files::isRegularFile).map(Path::getFileName)).doesNotHaveDuplicates();
+    }
+  }
+
+  @Test
+  void theClientExampleRunsWithTheDirectoryOfTheClientTools() throws Exception {
+    LocalNode node = CLUSTERS.named("example").addStandalone();
+    node.start();
+    Files.writeString(
+        folder.resolve("Example.java"),
+        Build.codeBlock("ingest/clients.md", "class Example")
+            .replace("6667", Integer.toString(node.port("dn_rpc_port"))));
+
+    String java = System.getProperty("java.home") + "/bin/java";
+    assertThat(run(folder, java, "-cp", unpacked + "/lib/cli/*", "Example.java"))
+        .contains("1768464002000 [23.5, true]");
+  }
+
+  @Test
   void itsBillOfMaterialsListsExactlyItsLibraries() throws Exception {
     Set<String> shipped = new HashSet<>();
     try (Stream<Path> files = Files.walk(unpacked.resolve("lib"))) {

@@ -1,0 +1,67 @@
+package io.sluice.common.node;
+
+import io.sluice.common.config.Parameters;
+import io.sluice.common.config.Settings;
+import io.sluice.common.config.SettingsException;
+import io.sluice.common.file.FileTrouble;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The command {@code sluice check ROLE}, which tells whether this version can start a node with
+ * this Java, configuration and free space. It opens no data, so another version may be running.
+ */
+public final class StartDryRun {
+  /** Room for the native libraries, new log segments and the files that a restart seals. */
+  private static final long FREE_MEGABYTES_MIN = 64;
+
+  private StartDryRun() {}
+
+  public static void main(String[] arguments) {
+    try {
+      check(Main.home(), NodeRole.ofProcess(arguments[0]));
+    } catch (IOException | SettingsException | NodeStartException e) {
+      System.err.println("sluice: cannot start: " + FileTrouble.textOf(e));
+      System.exit(Main.EXIT_CANNOT_START);
+    }
+    System.out.println(arguments[0] + " can start");
+    System.exit(0);
+  }
+
+  private static void check(Path home, List<String> roles)
+      throws IOException, SettingsException, NodeStartException {
+    requireSpace(List.of(home));
+    Reconfiguration configuration = StartConfiguration.load(home, roles, "run/native-check");
+    Settings settings = configuration.running();
+    ClusterCertificates.open(settings, configuration).close();
+    for (String role : roles) {
+      NodeRole.named(role).dryRun(settings);
+    }
+    if (roles.contains("confignode")) {
+      requireSpace(settings.folders(Parameters.CN_SYSTEM_DIR));
+    }
+    if (roles.contains("datanode")) {
+      requireSpace(settings.folders(Parameters.DN_SYSTEM_DIR));
+      requireSpace(settings.folders(Parameters.DN_DATA_DIR));
+    }
+  }
+
+  /** One of the directories suffices, because a node runs although some of its disks are full. */
+  private static void requireSpace(List<Path> directories) throws IOException {
+    long megabytes = 0;
+    for (Path directory : directories) {
+      Path existing = directory.toAbsolutePath();
+      while (!Files.exists(existing)) {
+        existing = existing.getParent();
+      }
+      megabytes = Math.max(megabytes, existing.toFile().getUsableSpace() >> 20);
+    }
+    if (megabytes < FREE_MEGABYTES_MIN) {
+      throw new IOException(
+          "%s has less than %d MB of free space. Free some space."
+              .formatted(directories.get(0), FREE_MEGABYTES_MIN));
+    }
+  }
+}

@@ -1,0 +1,172 @@
+package io.sluice.it.containers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Upgrades that are interrupted or refused, on a machine with systemd that runs 0.5.0. */
+@NeedsEngine
+@Tag("fleet")
+class UnattendedUpgradeIT {
+  /** Conditions that hold at successive steps of the upgrade, in /usr/lib/sluice. */
+  private static final List<String> STEPS =
+      List.of(
+          "compgen -G 'installed/lib/server/*.dpkg-new'",
+          "[ -e versions/0.5.0 ]",
+          "compgen -G 'installed/lib/server/sluice-*.dpkg-new'",
+          "[ -e activate ]",
+          "[ -e versions/new ]",
+          "! [ current -ef versions/0.5.0 ]");
+
+  private AptRepository repository;
+  private Machine machine;
+  private int rows;
+
+  @BeforeEach
+  void boot(@TempDir Path directory) throws Exception {
+    repository = new AptRepository(directory);
+    repository.release();
+    machine = Machine.boot(repository::mountIn);
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    if (machine != null) {
+      machine.close();
+    }
+    if (repository != null) {
+      repository.close();
+    }
+  }
+
+  @Test
+  void aNodeStartsAfterAResetAtEachStepAndTheUpgradeIsCompleted() throws Exception {
+    runRelease050();
+    for (String step : STEPS) {
+      machine.run(
+          """
+          cd /usr/lib/sluice
+          %s --no-block
+          until %s; do [ $SECONDS -lt 120 ] || { journalctl -u "apt-*"; cat /var/log/unattended-upgrades/*; exit 1; }; done
+          kill -STOP -1
+          """
+              .formatted(AptRepository.DAILY_UPGRADE, step));
+      machine.reset();
+      assertKeepsAllRows();
+      assertThat(
+              machine.run("sluice opcua browse opc.tcp://127.0.0.1:1 --security none 2>&1 || true"))
+          .contains("127.0.0.1:1")
+          .doesNotContain("package");
+    }
+
+    AptRepository.runDailyUpgrade(machine);
+    assertThat(machine.run("dpkg --audit; dpkg-query -W 'sluice*'"))
+        .hasLineCount(4)
+        .doesNotContain("0.5.0");
+    assertRuns(AptRepository.version());
+  }
+
+  @Test
+  void theOldProcessContinuesUntilTheNewVersionCanRun() throws Exception {
+    machine.run(
+        """
+        mkdir /usr/lib/sluice /var/lib/sluice
+        mount -t tmpfs -o size=200m,mode=755 programs /usr/lib/sluice
+        mount -t tmpfs -o size=400m data /var/lib/sluice
+        """);
+    runRelease050();
+    String process = machine.run("sluice status");
+    assertThat(AptRepository.runDailyUpgrade(machine)).contains("No space left");
+    assertThat(machine.run("sluice status")).isEqualTo(process);
+
+    machine.run("mount -o remount,size=400m /usr/lib/sluice");
+    machine.run("echo dn_rpc_port=high >>/etc/sluice/iotdb-datanode.properties");
+    assertThat(AptRepository.runDailyUpgrade(machine))
+        .contains("not activated", "dn_rpc_port", "0.5.0 remains active");
+    assertThat(machine.run("sluice status")).isEqualTo(process);
+    assertKeepsAllRows();
+    assertThat(
+            machine.run(
+                "python3 -c \"from urllib.request import *; print(urlopen('http://127.0.0.1:18080/openapi.json').status)\"; ls /usr/lib/sluice/lib/server/"))
+        .contains("200", "sluice-common-0.5.0.jar");
+
+    machine.run("sed -i '$d' /etc/sluice/iotdb-datanode.properties");
+    retry();
+    assertRuns(AptRepository.version());
+
+    process = machine.run("sluice status");
+    repository.releaseNext();
+    machine.run(
+        """
+        mkdir -p /opt/java/bin
+        printf '#!/bin/sh\\necho openjdk version \\\\"11\\\\"' >/opt/java/bin/java
+        chmod +x /opt/java/bin/java
+        echo JAVA_HOME=/opt/java >/etc/sluice/box.env
+        """);
+    AptRepository.runDailyUpgrade(machine);
+    awaitProblem("/opt/java/bin/java is Java 11");
+
+    machine.run(
+        "rm /etc/sluice/box.env; cd /var/lib/sluice; fallocate -l $(($(df -m --output=avail . | tail -n 1) - 60))M filler");
+    retry();
+    awaitProblem("less than 64 MB");
+
+    machine.run(
+        """
+        rm /var/lib/sluice/filler
+        systemd-run --unit broker python3 -m http.server --bind 127.0.0.1 1883
+        echo enable_mqtt_service=true >>/etc/sluice/iotdb-common.properties
+        """);
+    retry();
+    awaitProblem("mqtt_port=1883");
+    assertThat(machine.run("sluice status")).isEqualTo(process);
+
+    machine.run("systemctl stop broker");
+    retry();
+    assertRuns("9.9.9");
+    assertThat(machine.run("sluice cli -e 'SHOW PROBLEMS'")).doesNotContain("UPGRADE_REFUSED");
+  }
+
+  private void runRelease050() throws Exception {
+    machine.installRelease050();
+    repository.addTo(machine, "file:/srv/sluice", "canary");
+    AptRepository.enableUnattendedUpgrades(machine);
+    machine.run(
+        """
+        sed -i 's/^enable_rest_service=.*/enable_rest_service=true/' /etc/sluice/*.properties
+        echo '# edited' >>/etc/sluice/iotdb-common.properties
+        chown sluice /var/lib/sluice
+        sluice start
+        """);
+    assertKeepsAllRows();
+  }
+
+  /** Runs what the timer of the package runs. */
+  private void retry() throws Exception {
+    machine.run(
+        "systemctl is-active sluice-activate.timer; systemctl start sluice-activate || true");
+  }
+
+  private void awaitProblem(String text) {
+    machine.awaitOutput("sluice cli -e 'SHOW PROBLEMS' | grep UPGRADE_REFUSED", text);
+  }
+
+  private void assertRuns(String version) throws Exception {
+    assertThat(machine.run("ls /usr/lib/sluice/versions")).hasLineCount(1).startsWith(version);
+    assertKeepsAllRows();
+  }
+
+  private void assertKeepsAllRows() {
+    rows++;
+    machine.awaitOutput(
+        "sluice cli -e 'INSERT INTO root.a.d(time, v) VALUES (%d, 1); SELECT v FROM root.a.d'"
+            .formatted(rows),
+        "Total line number = " + rows);
+  }
+}
