@@ -23,8 +23,11 @@ if [ "$version" = none ]; then
   : >"$work/Packages"
 else
   [ -f "releases/$version/SHA256SUMS" ] || die "there is no release $version. The releases are: $(cd releases && echo *)"
-  (cd "releases/$version" && sha256sum --check --quiet SHA256SUMS) || die "the files in releases/$version are damaged"
-  apt-ftparchive packages "releases/$version" >"$work/Packages"
+  (cd "releases/$version" && gpg --verify SHA256SUMS.asc SHA256SUMS 2>/dev/null && sha256sum --check --quiet SHA256SUMS) ||
+    die "the files in releases/$version do not match their signed checksums"
+  while read -r _ file; do
+    [[ "$file" != *.deb ]] || apt-ftparchive packages "releases/$version/$file"
+  done <"releases/$version/SHA256SUMS" >"$work/Packages"
 fi
 read -r hash _ < <(sha256sum "$work/Packages")
 

@@ -39,14 +39,33 @@ add_file() {
   install -m 644 "$1" "$repository/releases/.new/$name"
 }
 
+# apt would keep a package of libraries that has a higher version, and the edge would then refuse the release.
+check_package() {
+  local name="${1##*/}" earlier
+  dpkg-deb --contents "$1" >/dev/null || die "$1 is damaged"
+  [[ "$name" == sluice-* ]] && [ ! -d "$repository/releases/$version" ] || return 0
+  for earlier in "$repository"/releases/*/"${name%%_*}"_*.deb; do
+    [ ! -e "$earlier" ] || dpkg --compare-versions "$(dpkg-deb --field "$1" Version)" ge "$(dpkg-deb --field "$earlier" Version)" ||
+      die "$name has a lower version than $earlier. Give it a higher one in docker/pom.xml."
+  done
+}
+
 command -v apt-ftparchive >/dev/null || die "apt-ftparchive is missing. Install the package apt-utils."
 gpg --list-secret-keys -- "$key" >/dev/null || die "GnuPG has no secret key $key. docs/operate/repository.md shows how to create one."
+mkdir -p "$repository/releases"
+[ -e "$repository/dists/stable/InRelease" ] || "$here/publish.sh" "$repository" "$key" stable none
+[ ! -e "$repository/sluice.gpg" ] || gpg --local-user "$key" --clearsign <<<test | gpgv --keyring "$repository/sluice.gpg" 2>/dev/null ||
+  die "the edges trust the key in $repository/sluice.gpg, which is not $key"
 [ -n "$target" ] || build
 version="$(dpkg-deb --field "$target"/sluice_*_all.deb Version)"
 
 rm -rf "$repository/releases/.new"
 mkdir -p "$repository/releases/.new"
-for file in "$target"/sluice-*.tar.gz "$target"/*.deb "$target"/{cloud,opcua}/*.deb; do add_file "$file"; done
+add_file "$target"/sluice-*.tar.gz
+for file in "$target"/*.deb "$target"/{cloud,opcua}/*.deb; do
+  check_package "$file"
+  add_file "$file"
+done
 if [ ! -d "$repository/releases/$version" ]; then
   (
     cd "$repository/releases/.new"
@@ -57,6 +76,5 @@ if [ ! -d "$repository/releases/$version" ]; then
   mv -T "$repository/releases/.new" "$repository/releases/$version"
 fi
 
-[ -e "$repository/dists/stable/InRelease" ] || "$here/publish.sh" "$repository" "$key" stable none
 "$here/publish.sh" "$repository" "$key" canary "$version"
 echo "To offer it to all edges, run: docker/publish.sh ${1@Q} ${key@Q} stable $version"

@@ -29,8 +29,8 @@ public final class ConfigNodeRole implements NodeRole {
   }
 
   @Override
-  public void dryRun(Settings settings) throws IOException {
-    checkPorts(settings, PortCheck::requireFreeAfterStop);
+  public void dryRun(Settings settings, PortCheck.Rule ports) throws IOException {
+    checkPorts(settings, ports);
     NodeFolder.requireCluster(
         settings.folder(Parameters.CN_SYSTEM_DIR), settings.get(Parameters.CLUSTER_NAME));
   }

@@ -9,7 +9,9 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Checks a node's ports before anything is opened, so that the error names the parameter of a taken
@@ -28,12 +30,35 @@ public final class PortCheck {
   private PortCheck() {}
 
   /**
-   * Checks a port for the next start of a node that may be running. A listener of this user counts
-   * as that node.
+   * Returns a check for the ports of a process that may be running. A listener of this user counts
+   * as that process.
    */
-  public static void requireFreeAfterStop(
+  public static Rule forNextStart() {
+    Map<InetSocketAddress, String> keys = new HashMap<>();
+    return (settings, address, port) -> {
+      var own =
+          new InetSocketAddress(ownAddress(settings.get(address), address), settings.get(port));
+      for (var other : keys.entrySet()) {
+        if (overlap(own, other.getKey())) {
+          throw new IOException(
+              "%s and %s are both %d: set another port for one of them"
+                  .formatted(other.getValue(), port.key(), own.getPort()));
+        }
+      }
+      keys.put(own, port.key());
+      requireNoOtherUser(settings, address, port);
+    };
+  }
+
+  private static boolean overlap(InetSocketAddress a, InetSocketAddress b) {
+    return a.getPort() == b.getPort()
+        && (a.equals(b)
+            || a.getAddress().isAnyLocalAddress()
+            || b.getAddress().isAnyLocalAddress());
+  }
+
+  private static void requireNoOtherUser(
       Settings settings, Parameter<String> address, Parameter<Integer> port) throws IOException {
-    ownAddress(settings.get(address), address);
     List<String> users = listeningUsers(settings.get(port));
     if (!users.isEmpty()
         && !users.contains(Files.getAttribute(Path.of("/proc/self"), "unix:uid").toString())) {

@@ -2,6 +2,7 @@ package io.sluice.common.node;
 
 import io.sluice.common.config.Settings;
 import io.sluice.common.config.SettingsException;
+import io.sluice.common.net.PortCheck;
 import java.io.IOException;
 import java.util.List;
 import java.util.ServiceLoader;
@@ -42,7 +43,7 @@ public interface NodeRole {
    * Rejects the settings and configuration files that {@link #start} would reject. It changes
    * nothing, and the node may be running.
    */
-  void dryRun(Settings settings) throws IOException, SettingsException;
+  void dryRun(Settings settings, PortCheck.Rule ports) throws IOException, SettingsException;
 
   /**
    * Starts it and returns when it serves.

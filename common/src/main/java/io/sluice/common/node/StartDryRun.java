@@ -4,6 +4,7 @@ import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
 import io.sluice.common.config.SettingsException;
 import io.sluice.common.file.FileTrouble;
+import io.sluice.common.net.PortCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,32 +37,42 @@ public final class StartDryRun {
     Reconfiguration configuration = StartConfiguration.load(home, roles, "run/native-check");
     Settings settings = configuration.running();
     ClusterCertificates.open(settings, configuration).close();
+    PortCheck.Rule ports = PortCheck.forNextStart();
     for (String role : roles) {
-      NodeRole.named(role).dryRun(settings);
+      NodeRole.named(role).dryRun(settings, ports);
     }
     if (roles.contains("confignode")) {
       requireSpace(settings.folders(Parameters.CN_SYSTEM_DIR));
     }
     if (roles.contains("datanode")) {
       requireSpace(settings.folders(Parameters.DN_SYSTEM_DIR));
+      requireSpace(settings.folders(Parameters.DN_SYNC_DIR));
       requireSpace(settings.folders(Parameters.DN_DATA_DIR));
     }
   }
 
-  /** One of the directories suffices, because a node runs although some of its disks are full. */
+  /**
+   * One of the directories suffices, because a node runs although some of its disks have failed.
+   */
   private static void requireSpace(List<Path> directories) throws IOException {
-    long megabytes = 0;
-    for (Path directory : directories) {
-      Path existing = directory.toAbsolutePath();
-      while (!Files.exists(existing)) {
-        existing = existing.getParent();
-      }
-      megabytes = Math.max(megabytes, existing.toFile().getUsableSpace() >> 20);
-    }
+    long megabytes =
+        directories.stream()
+            .map(StartDryRun::existingPart)
+            .filter(path -> Files.isDirectory(path) && Files.isWritable(path))
+            .mapToLong(path -> path.toFile().getUsableSpace() >> 20)
+            .max()
+            .orElseThrow(
+                () ->
+                    new IOException(
+                        directories.get(0) + " is not a directory to which the node may write"));
     if (megabytes < FREE_MEGABYTES_MIN) {
       throw new IOException(
           "%s has less than %d MB of free space. Free some space."
               .formatted(directories.get(0), FREE_MEGABYTES_MIN));
     }
+  }
+
+  private static Path existingPart(Path path) {
+    return Files.exists(path) ? path : existingPart(path.toAbsolutePath().getParent());
   }
 }

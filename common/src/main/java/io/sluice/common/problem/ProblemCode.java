@@ -255,7 +255,7 @@ public enum ProblemCode {
       Origin.NODE,
       Severity.WARNING,
       InCause.NONE,
-      0,
+      300,
       "Correct what the text names. The machine repeats the upgrade daily, or at once with sudo sluice activate."),
   CLOCK(
       Origin.NODE,

@@ -31,8 +31,9 @@ public final class DataNodeRole implements NodeRole {
   }
 
   @Override
-  public void dryRun(Settings settings) throws IOException, SettingsException {
-    new NodeOptions(settings).checkPorts(PortCheck::requireFreeAfterStop);
+  public void dryRun(Settings settings, PortCheck.Rule ports)
+      throws IOException, SettingsException {
+    new NodeOptions(settings).checkPorts(ports);
     NodeOptions.senderRules(settings, NodeCertificates.open(settings).identity());
     MqttStartup.dryRun(settings);
     ConfiguredCollectors.FILE.dryRun(settings);

@@ -1,14 +1,11 @@
 package io.sluice.datanode;
 
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.common.config.MqttParameters;
 import io.sluice.common.config.Settings;
 import io.sluice.common.config.SettingsException;
 import io.sluice.common.file.FileTrouble;
-import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.WallClock;
-import io.sluice.datanode.lineprotocol.LineWriter;
 import io.sluice.datanode.mqtt.payload.Payload;
 import io.sluice.datanode.mqtt.payload.PayloadParser;
 import io.sluice.datanode.mqtt.rule.Rule;
@@ -91,14 +88,7 @@ public final class MqttDryRun {
     if (message.length > bytesMax) {
       return Payload.malformed("the message exceeds mqtt_max_message_size=" + bytesMax);
     }
-    PayloadParser parser =
-        MqttStartup.parser(
-            settings,
-            new LineWriter(
-                settings.precision(),
-                new SimpleMeterRegistry(),
-                WallClock.SYSTEM,
-                MonotonicClock.SYSTEM));
+    PayloadParser parser = MqttStartup.parserWithoutNode(settings);
     if (!SparkplugTopic.isSparkplug(topic)) {
       return parser.parse(topic, message, rules.match(topic).mapping(), () -> ARRIVAL);
     }

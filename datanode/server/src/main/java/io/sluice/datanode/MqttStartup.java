@@ -96,14 +96,18 @@ final class MqttStartup {
   static void dryRun(Settings settings) throws IOException {
     if (broker(settings, "sluice").isPresent() || settings.get(MqttParameters.ENABLED)) {
       RULES.dryRun(settings);
-      parser(
-          settings,
-          new LineWriter(
-              settings.precision(),
-              new SimpleMeterRegistry(),
-              WallClock.SYSTEM,
-              MonotonicClock.SYSTEM));
+      parserWithoutNode(settings);
     }
+  }
+
+  static PayloadParser parserWithoutNode(Settings settings) throws IOException {
+    return parser(
+        settings,
+        new LineWriter(
+            settings.precision(),
+            new SimpleMeterRegistry(),
+            WallClock.SYSTEM,
+            MonotonicClock.SYSTEM));
   }
 
   private static Optional<BrokerOptions> broker(Settings settings, String clientId)
@@ -119,7 +123,7 @@ final class MqttStartup {
     }
   }
 
-  static PayloadParser parser(Settings settings, LineWriter lines) throws IOException {
+  private static PayloadParser parser(Settings settings, LineWriter lines) throws IOException {
     try {
       return new PayloadParser(
           PayloadParser.Format.valueOf(

@@ -59,6 +59,16 @@ class AptRepositoryIT {
 
     assertThatThrownBy(() -> repository.release(directory.resolve("next")))
         .hasMessageContainingAll("sluice-libraries_", "Raise its version");
+    repository.run(
+        """
+        cd next; dpkg-deb -R opcua/*.deb older; rm opcua/*.deb; cp ../packages/releases/*/sluice-libraries* .
+        sed -i 's/^Version: .*/Version: 1.0/' older/DEBIAN/control; dpkg-deb -Znone --build older opcua
+        """);
+    assertThatThrownBy(() -> repository.release(directory.resolve("next")))
+        .hasMessageContaining("sluice-opcua_1.0_all.deb has a lower version");
+    repository.run("truncate -s 1M next/cloud/*.deb");
+    assertThatThrownBy(() -> repository.release(directory.resolve("next")))
+        .hasMessageContaining("is damaged");
     assertThatThrownBy(() -> repository.publish("stable", "9.9.9"))
         .hasMessageContaining("there is no release 9.9.9");
     repository.run("gpg --batch --passphrase '' --quick-generate-key Another ed25519 sign never");
@@ -67,6 +77,12 @@ class AptRepositoryIT {
         .hasMessageContaining("the edges trust the key");
     assertThat(repository.run("cat packages/dists/*/InRelease; ls -A packages/releases"))
         .isEqualTo(published);
+
+    repository.run("cp next/sluice_9.9.9_all.deb packages/releases/*/");
+    repository.publish("stable", AptRepository.version());
+    assertThat(repository.run("cat packages/dists/stable/main/binary-all/Packages"))
+        .contains("Package: sluice-opcua")
+        .doesNotContain("9.9.9");
   }
 
   /** The second release would be refused if one byte differed. */

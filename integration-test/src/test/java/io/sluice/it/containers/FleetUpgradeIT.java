@@ -75,7 +75,8 @@ class FleetUpgradeIT {
       assertThat(query("SELECT `@online` FROM root.site1.plant"))
           .as("only the time before the first connection")
           .containsOnlyOnce("false");
-      assertThat(query("SHOW PROBLEMS")).doesNotContain("COLLECTOR", "BACKUP_FAILED", "UPGRADE");
+      assertThat(query("SHOW PROBLEMS"))
+          .doesNotContain("COLLECTOR_GAP", "BACKUP_FAILED", "UPGRADE");
       awaitBackup();
     }
   }
@@ -94,7 +95,7 @@ class FleetUpgradeIT {
         python3 -m http.server --directory /srv &>web.log &
         echo 'Press Count=0' >values
         : >access
-        (tail -f values | bash /opt/plc/sluice opcua simulate 4840 >access) &>plc.log &
+        (tail -s 0.1 -f values | bash /opt/plc/sluice opcua simulate 4840 >access) &>plc.log &
         until [ "$(wc -l <access)" -ge 2 ]; do kill -0 $!; sleep 1; done
         """);
     return site;

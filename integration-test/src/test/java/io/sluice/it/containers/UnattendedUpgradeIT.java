@@ -86,9 +86,17 @@ class UnattendedUpgradeIT {
     assertThat(machine.run("sluice status")).isEqualTo(process);
 
     machine.run("mount -o remount,size=400m /usr/lib/sluice");
-    machine.run("echo dn_rpc_port=high >>/etc/sluice/iotdb-datanode.properties");
+    machine.run(
+        "echo dn_rpc_port=high >>/etc/sluice/iotdb-datanode.properties; ls -id /usr/lib/sluice/lib/server >jars");
     assertThat(AptRepository.runDailyUpgrade(machine))
         .contains("not activated", "dn_rpc_port", "0.5.0 remains active");
+    machine.run(
+        """
+        ls -id /usr/lib/sluice/lib/server | cmp - jars
+        systemctl start --no-block sluice-activate
+        timeout 60 sh -c 'until pgrep -f "[S]tartDryRun"; do :; done'
+        systemctl stop sluice-activate
+        """);
     assertThat(machine.run("sluice status")).isEqualTo(process);
     assertKeepsAllRows();
     assertThat(
@@ -99,6 +107,7 @@ class UnattendedUpgradeIT {
     machine.run("sed -i '$d' /etc/sluice/iotdb-datanode.properties");
     retry();
     assertRuns(AptRepository.version());
+    machine.run("test ! -e /usr/lib/sluice/lib/server");
 
     process = machine.run("sluice status");
     repository.releaseNext();
@@ -113,7 +122,20 @@ class UnattendedUpgradeIT {
     awaitProblem("/opt/java/bin/java is Java 11");
 
     machine.run(
-        "rm /etc/sluice/box.env; cd /var/lib/sluice; fallocate -l $(($(df -m --output=avail . | tail -n 1) - 60))M filler");
+        "printf '%s\\n' SLUICE_JAVA_OPTS= 'SLUICE_JAVA_OPTS = a-secret' >/etc/sluice/box.env");
+    retry();
+    awaitProblem("Java has failed");
+    assertThat(machine.run("sluice cli -e 'SHOW PROBLEMS'")).doesNotContain("a-secret");
+
+    machine.run(
+        "cd /etc/systemd/system; mkdir sluice.service.d; printf '[Service]\\nEnvironment=\"SLUICE_dn_rpc_port=very high\"\\n' >sluice.service.d/port.conf");
+    machine.run("rm /etc/sluice/box.env; systemctl daemon-reload");
+    retry();
+    awaitProblem("very high");
+    machine.run("rm -r /etc/systemd/system/sluice.service.d; systemctl daemon-reload");
+
+    machine.run(
+        "cd /var/lib/sluice; fallocate -l $(($(df -m --output=avail . | tail -n 1) - 60))M filler");
     retry();
     awaitProblem("less than 64 MB");
 
@@ -131,6 +153,28 @@ class UnattendedUpgradeIT {
     retry();
     assertRuns("9.9.9");
     assertThat(machine.run("sluice cli -e 'SHOW PROBLEMS'")).doesNotContain("UPGRADE_REFUSED");
+  }
+
+  @Test
+  void aDowngradeKeepsTheProtectionAndAStoppedNodeStaysStopped() throws Exception {
+    machine.installRelease050();
+    repository.addTo(machine, "file:/srv/sluice", "canary");
+    machine.run(
+        "apt-get install -y sluice; apt-get install -y --allow-downgrades ./old/sluice_*.deb; sluice start");
+    String process = machine.run("sluice status");
+
+    machine.run("echo SLUICE_dn_rpc_port=high >/etc/sluice/box.env; apt-get install -y sluice");
+    assertThat(machine.run("sluice status")).isEqualTo(process);
+
+    machine.run("sluice stop; rm /etc/sluice/box.env");
+    assertThat(
+            machine.run(
+                """
+                cd /usr/lib/sluice
+                sh -c 'sleep 60; :' -Dsluice.home=/var/lib/sluice -cp "$PWD/lib/server/*" io.sluice.common.node.Main standalone &>/dev/null &
+                sluice activate; sluice status
+                """))
+        .contains(AptRepository.version() + " is active", "no node runs");
   }
 
   private void runRelease050() throws Exception {

@@ -44,6 +44,24 @@ class StartDryRunIT {
     assertThat(node.tsFiles()).hasSize(1);
   }
 
+  @Test
+  void itLeavesNoLogs() throws Exception {
+    Path log = node.home().resolve("gc.log");
+    node.maintain(Map.of("SLUICE_JAVA_OPTS", "-Xlog:gc*:" + log), "check", "datanode");
+
+    assertThat(log).doesNotExist();
+    assertThat(node.home().resolve("logs/datanode")).doesNotExist();
+  }
+
+  @Test
+  void twoEqualPortsAreNamed() {
+    assertThatThrownBy(
+            () ->
+                check(
+                    Map.of("SLUICE_dn_rpc_port", Integer.toString(node.port("cn_internal_port")))))
+        .hasMessageContaining("cn_internal_port and dn_rpc_port");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "SLUICE_dn_rpc_port, high, dn_rpc_port",
@@ -53,6 +71,7 @@ class StartDryRunIT {
     "SLUICE_key_store_path, missing.p12, missing.p12",
     "SLUICE_enable_internal_ssl, true, enable_internal_ssl",
     "SLUICE_dn_provisioning_script, missing.sql, missing.sql",
+    "SLUICE_dn_sync_dir, conf/logback.xml/sync, not a directory",
     "SLUICE_JAVA_OPTS, -XX:+UseConcMarkSweepGC, Unrecognized VM option",
     "SLUICE_HEAP, 1k, heap"
   })
