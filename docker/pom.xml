@@ -106,14 +106,14 @@
                 <echo file="${project.build.directory}/dist/VERSION" message="${about.version} (${about.build})${line.separator}"/>
                 <!-- JLine and ANTLR 4.9 name only "The BSD License". Their texts have three clauses. -->
                 <replace file="${project.build.directory}/dist/sbom.cdx.json" token="BSD-4-Clause" value="BSD-3-Clause"/>
-                <!-- The client tools reach the jars that they share with the server through the manifest of one jar. -->
+                <!-- The client tools reach the jars that they share with the server through the manifest of one jar. A jar stores local times. -->
                 <property name="cli" location="${project.build.directory}/dist/lib/cli"/>
                 <fileset id="shared" dir="${cli}/../server"><present targetdir="${cli}"/></fileset>
                 <manifestclasspath property="shared.path" jarfile="${cli}/sluice-shared.jar">
                   <classpath><fileset refid="shared"/></classpath>
                 </manifestclasspath>
                 <delete><fileset dir="${cli}"><present targetdir="${cli}/../server"/></fileset></delete>
-                <jar destfile="${cli}/sluice-shared.jar" modificationtime="2026-01-01T00:00:00.000 +0000">
+                <jar destfile="${cli}/sluice-shared.jar" modificationtime="01/01/2026 12:00 PM">
                   <manifest><attribute name="Class-Path" value="${shared.path}"/><attribute name="Created-By" value="Sluice"/></manifest>
                 </jar>
                 <!-- Only a copy gets a fixed time, because Java recognizes an outdated class archive by the times of its jars. -->
