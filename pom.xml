@@ -29,46 +29,44 @@
 
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <!-- Installed edges have Java 17 and upgrade unattended, so the release must run on it: ADR 119. -->
     <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <ratis.version>3.3.0</ratis.version>
-    <ratis.thirdparty.logging>1.0.8</ratis.thirdparty.logging>
-    <libthrift.version>0.24.0</libthrift.version>
-    <iotdb-udf-api.version>2.0.1-beta</iotdb-udf-api.version>
-    <iotdb-thrift.version>2.0.7</iotdb-thrift.version>
-    <iotdb-client.version>2.0.7</iotdb-client.version>
-    <iotdb-client.tsfile.version>2.2.0</iotdb-client.tsfile.version>
-    <iotdb-client.antlr.version>4.9.3</iotdb-client.antlr.version>
-    <netty.version>4.2.18.Final</netty.version>
+    <libthrift.version>0.25.0</libthrift.version>
+    <iotdb.version>2.0.12</iotdb.version>
+    <netty.version>4.2.22.Final</netty.version>
     <!-- Also in ConsoleFiles and in .ci/browser-lint/package.json. -->
     <uplot.version>1.6.30</uplot.version>
-    <jackson.version>2.21.9</jackson.version>
-    <tsfile.version>2.4.0</tsfile.version>
-    <aws.version>2.59.7</aws.version>
-    <milo.version>1.1.6</milo.version>
+    <jackson.version>2.23.1</jackson.version>
+    <tsfile.version>2.5.1</tsfile.version>
+    <aws.version>2.61.10</aws.version>
+    <milo.version>1.2.1</milo.version>
     <antlr.version>4.13.2</antlr.version>
     <caffeine.version>3.3.1</caffeine.version>
-    <micrometer.version>1.17.2</micrometer.version>
-    <slf4j.version>2.0.18</slf4j.version>
-    <logback.version>1.5.38</logback.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <logback.version>1.6.10</logback.version>
     <picocli.version>4.7.7</picocli.version>
-    <jline.version>4.5.0</jline.version>
-    <parquet.version>1.15.2</parquet.version>
-    <hadoop.version>3.4.2</hadoop.version>
-    <junit.version>5.14.4</junit.version>
+    <jline.version>4.7.1</jline.version>
+    <parquet.version>1.18.2</parquet.version>
+    <hadoop.version>3.5.0</hadoop.version>
+    <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <jmh.version>1.37</jmh.version>
-    <archunit.version>1.5.0</archunit.version>
-    <duckdb.version>1.5.6.0</duckdb.version>
-    <selenium.version>4.53.0</selenium.version>
-    <influxdb-client.version>7.1.0</influxdb-client.version>
-    <tahu.version>1.0.7</tahu.version>
-    <protobuf.version>3.25.5</protobuf.version>
+    <archunit.version>1.5.1</archunit.version>
+    <duckdb.version>2.0.1.0</duckdb.version>
+    <selenium.version>4.55.0</selenium.version>
+    <influxdb-client.version>8.0.0</influxdb-client.version>
+    <tahu.version>1.0.21</tahu.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <paho.version>1.2.5</paho.version>
     <testcontainers.version>2.0.5</testcontainers.version>
-    <google-java-format.version>1.28.0</google-java-format.version>
+    <!-- Spotless cannot call 1.37. Version 2 has another style, and would rewrite hundreds of files. -->
+    <google-java-format.version>1.36.1</google-java-format.version>
 
     <!-- The compiler's own Thrift binary: see the thrift-* profiles of common/pom.xml. -->
     <thrift.tools.version>0.23.0.0</thrift.tools.version>
@@ -83,8 +81,8 @@
     <ut.concurrent>false</ut.concurrent>
     <!-- For JVMs that live for a minute, nodes included: start cheaply, and compile only what is hot. -->
     <short.jvm>-XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:-UsePerfData -XX:Tier0InvokeNotifyFreqLog=7 -XX:Tier3InvocationThreshold=500 -XX:Tier3MinInvocationThreshold=250 -XX:Tier3CompileThreshold=3000</short.jvm>
-    <!-- Loads classes faster in the JVMs of tests. The nodes that they start still verify theirs. -->
-    <test.jvm>-XX:-PrintWarnings -XX:-BytecodeVerificationRemote</test.jvm>
+    <!-- The JVMs of tests permit what the launcher permits, and skip verification to load classes faster. Their nodes still verify. -->
+    <test.jvm>-XX:-PrintWarnings -XX:-BytecodeVerificationRemote --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm>
     <!-- The optimizing compiler (tier 4) repays its work only in modules whose tests compute for a long time. -->
     <ut.compiler.tier>1</ut.compiler.tier>
     <!-- Tagged classes run in the integration-test phase, so that `mvn test` stays short. -->
@@ -103,9 +101,6 @@
     <slow.skip>${skipITs}</slow.skip>
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
-    <!-- Lint categories that only newer compilers know and that are turned off: see the jdk-* profiles. -->
-    <lint.newer/>
-    <jvm.extra/>
     <!-- Kinds of statement that KilledAtEveryStepIT kills at each milestone of; -Pkill and -Pfull take all. -->
     <kills.each>2</kills.each>
   </properties>
@@ -130,7 +125,7 @@
       <dependency><groupId>io.sluice</groupId><artifactId>sluice-cluster-tools</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
-      <dependency><groupId>org.bouncycastle</groupId><artifactId>bc-jdk18on-bom</artifactId><version>1.85.2</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>org.bouncycastle</groupId><artifactId>bc-jdk18on-bom</artifactId><version>1.87</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-bom</artifactId><version>${micrometer.version}</version><type>pom</type><scope>import</scope></dependency>
 
@@ -146,8 +141,8 @@
       <dependency><groupId>org.apache.tsfile</groupId><artifactId>tsfile</artifactId><version>${tsfile.version}</version></dependency>
       <dependency><groupId>org.apache.tsfile</groupId><artifactId>common</artifactId><version>${tsfile.version}</version></dependency>
       <!-- TsFile names versions of its compressors that have security advisories. -->
-      <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>1.5.7-29</version></dependency>
-      <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>1.11.4</version></dependency>
+      <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>1.6.0-3</version></dependency>
+      <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>1.17.1</version></dependency>
       <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.13</version></dependency>
       <dependency>
         <groupId>org.apache.thrift</groupId><artifactId>libthrift</artifactId><version>${libthrift.version}</version>
@@ -159,13 +154,13 @@
         </exclusions>
       </dependency>
       <dependency>
-        <groupId>org.apache.iotdb</groupId><artifactId>iotdb-thrift</artifactId><version>${iotdb-thrift.version}</version>
+        <groupId>org.apache.iotdb</groupId><artifactId>iotdb-thrift</artifactId><version>${iotdb.version}</version>
         <exclusions>
           <exclusion><groupId>org.apache.httpcomponents</groupId><artifactId>*</artifactId></exclusion>
           <exclusion><groupId>javax.annotation</groupId><artifactId>*</artifactId></exclusion>
         </exclusions>
       </dependency>
-      <dependency><groupId>org.apache.iotdb</groupId><artifactId>udf-api</artifactId><version>${iotdb-udf-api.version}</version></dependency>
+      <dependency><groupId>org.apache.iotdb</groupId><artifactId>udf-api</artifactId><version>${iotdb.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-client</artifactId><version>${ratis.version}</version></dependency>
@@ -183,11 +178,11 @@
           <exclusion><groupId>org.xerial.snappy</groupId><artifactId>*</artifactId></exclusion>
         </exclusions>
       </dependency>
-      <dependency><groupId>org.apache.iotdb</groupId><artifactId>iotdb-session</artifactId><version>${iotdb-client.version}</version></dependency>
+      <dependency><groupId>org.apache.iotdb</groupId><artifactId>iotdb-session</artifactId><version>${iotdb.version}</version></dependency>
 
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version></dependency>
-      <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${archunit.version}</version></dependency>
+      <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit6</artifactId><version>${archunit.version}</version></dependency>
       <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><version>${selenium.version}</version></dependency>
       <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><version>${duckdb.version}</version></dependency>
       <dependency><groupId>com.influxdb</groupId><artifactId>influxdb-client-java</artifactId><version>${influxdb-client.version}</version></dependency>
@@ -208,28 +203,29 @@
   <build>
     <pluginManagement>
       <plugins>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.4.1</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId><version>3.14.1</version>
+          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version>
           <configuration>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <!-- processing: no annotation processors here; classfile: third-party jars; serial: exceptions only;
-                   try: a resource held only for its scope is a habit here. -->
-              <arg>-Xlint:all,-processing,-classfile,-serial,-options,-try${lint.newer}</arg>
+                   try: a resource held only for its scope is a habit here;
+                   this-escape, dangling-doc-comments: the code that ANTLR and Thrift generate. -->
+              <arg>-Xlint:all,-processing,-classfile,-serial,-options,-try,-this-escape,-dangling-doc-comments</arg>
               <arg>-Werror</arg>
             </compilerArgs>
           </configuration>
         </plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
+          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.7.0</version>
           <configuration>
             <forkCount>${ut.forks}</forkCount>
             <!-- By a socket: what a test's process prints past Java would end a talk by standard output, and the build would wait for ever. -->
             <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory"/>
-            <argLine>@{argLine} -Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=${ut.compiler.tier} ${short.jvm} ${test.jvm} -Djava.awt.headless=true ${jvm.extra}</argLine>
+            <argLine>@{argLine} -Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=${ut.compiler.tier} ${short.jvm} ${test.jvm} -Djava.awt.headless=true</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <sluice.root>${maven.multiModuleProjectDirectory}</sluice.root>
@@ -261,11 +257,11 @@
           </executions>
         </plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>3.5.4</version>
+          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>3.7.0</version>
           <configuration>
             <!-- By a socket: what a test's process prints past Java would end a talk by standard output, and the build would wait for ever. -->
             <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory"/>
-            <argLine>@{argLine} -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 ${short.jvm} ${test.jvm} -Djava.awt.headless=true ${jvm.extra}</argLine>
+            <argLine>@{argLine} -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 ${short.jvm} ${test.jvm} -Djava.awt.headless=true</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <sluice.root>${maven.multiModuleProjectDirectory}</sluice.root>
@@ -277,13 +273,13 @@
           </configuration>
           <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
         </plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.2.0</version></plugin>
         <plugin>
-          <groupId>io.github.git-commit-id</groupId><artifactId>git-commit-id-maven-plugin</artifactId><version>9.2.0</version>
+          <groupId>io.github.git-commit-id</groupId><artifactId>git-commit-id-maven-plugin</artifactId><version>10.1.1</version>
           <configuration>
             <failOnNoGitDirectory>false</failOnNoGitDirectory>
             <failOnUnableToExtractRepoInfo>false</failOnUnableToExtractRepoInfo>
@@ -293,10 +289,35 @@
         </plugin>
         <plugin><groupId>org.antlr</groupId><artifactId>antlr4-maven-plugin</artifactId><version>${antlr.version}</version></plugin>
         <plugin><groupId>org.apache.thrift</groupId><artifactId>thrift-maven-plugin</artifactId><version>0.10.0</version></plugin>
-        <plugin><groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.11.0</version></plugin>
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId><version>3.8.0</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <id>tools</id>
+            <goals><goal>enforce</goal></goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion><version>[25,)</version></requireJavaVersion>
+                <requireMavenVersion><version>[3.10,)</version></requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.12.0</version>
+        <configuration>
+          <java>
+            <includes><include>src/*/java/**/*.java</include></includes>
+            <googleJavaFormat><version>${google-java-format.version}</version></googleJavaFormat>
+            <removeUnusedImports/>
+          </java>
+        </configuration>
+      </plugin>
       <!-- The bill of materials, target/sbom.cdx.json. ReleaseIT compares it with the jars of the release. -->
       <plugin>
         <groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId><version>2.9.3</version>
@@ -312,7 +333,7 @@
               <outputFormat>json</outputFormat>
               <includeProvidedScope>false</includeProvidedScope>
               <excludeTestProject>true</excludeTestProject>
-              <excludeArtifactId>sluice-docker,sluice-simulations,sluice-clients,client-jdbc-1.3.2,client-jdbc-2.0.5,client-session-1.1.2,client-session-1.3.2,client-session-2.0.7</excludeArtifactId>
+              <excludeArtifactId>sluice-docker,sluice-simulations,sluice-clients,client-jdbc-1.3.2,client-jdbc-2.0.5,client-jdbc-2.0.12,client-session-1.1.2,client-session-1.3.2,client-session-2.0.7,client-session-2.0.12</excludeArtifactId>
               <skipAttach>true</skipAttach>
             </configuration>
           </execution>
@@ -322,26 +343,6 @@
   </build>
 
   <profiles>
-    <!-- The formatter runs on the JDK 17 to 20 line only: newer JDKs build and test, the format check is made on 17. -->
-    <profile>
-      <id>format-check</id>
-      <activation><jdk>[17,21)</jdk></activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <configuration>
-              <java>
-                <includes><include>src/*/java/**/*.java</include></includes>
-                <googleJavaFormat><version>${google-java-format.version}</version></googleJavaFormat>
-                <removeUnusedImports/>
-              </java>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <!-- -Dit.test=NAME runs that class, whether or not it is essential. -->
     <profile>
       <id>named-process-tests</id>
@@ -448,21 +449,6 @@
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
       </properties>
-    </profile>
-    <!-- this-escape: the constructors of generated parsers and Thrift structs trigger it. -->
-    <profile>
-      <id>jdk-21</id>
-      <activation><jdk>[21,)</jdk></activation>
-      <properties>
-        <lint.newer>,-this-escape</lint.newer>
-        <jvm.extra>--enable-native-access=ALL-UNNAMED</jvm.extra>
-      </properties>
-    </profile>
-    <!-- dangling-doc-comments: the header of every file that Thrift generates triggers it. -->
-    <profile>
-      <id>jdk-23</id>
-      <activation><jdk>[23,)</jdk></activation>
-      <properties><lint.newer>,-this-escape,-dangling-doc-comments</lint.newer></properties>
     </profile>
   </profiles>
 </project>

@@ -5,14 +5,6 @@
   <artifactId>sluice-cli</artifactId>
   <name>Sluice cli</name>
 
-  <!-- IoTDB's client library needs the versions of TsFile and ANTLR with which it was released. -->
-  <dependencyManagement>
-    <dependencies>
-      <dependency><groupId>org.apache.tsfile</groupId><artifactId>tsfile</artifactId><version>${iotdb-client.tsfile.version}</version></dependency>
-      <dependency><groupId>org.apache.tsfile</groupId><artifactId>common</artifactId><version>${iotdb-client.tsfile.version}</version></dependency>
-      <dependency><groupId>org.antlr</groupId><artifactId>antlr4-runtime</artifactId><version>${iotdb-client.antlr.version}</version></dependency>
-    </dependencies>
-  </dependencyManagement>
 
   <dependencies>
     <dependency><groupId>org.apache.iotdb</groupId><artifactId>iotdb-session</artifactId></dependency>

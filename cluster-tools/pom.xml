@@ -18,10 +18,6 @@
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>
-    <!-- What the published client was released with, as in cli: the servers' versions would take their places. -->
-    <dependency><groupId>org.apache.tsfile</groupId><artifactId>tsfile</artifactId><version>${iotdb-client.tsfile.version}</version></dependency>
-    <dependency><groupId>org.apache.tsfile</groupId><artifactId>common</artifactId><version>${iotdb-client.tsfile.version}</version></dependency>
-    <dependency><groupId>org.antlr</groupId><artifactId>antlr4-runtime</artifactId><version>${iotdb-client.antlr.version}</version></dependency>
   </dependencies>
 
   <build>

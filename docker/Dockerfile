@@ -1,7 +1,7 @@
 # One image, the role by command: standalone (default), confignode, datanode or cli.
 # Build from the root of the checkout, after `./sluice build`:  docker build -f docker/Dockerfile -t sluice .
 # Where no registry can be reached: docker/base-image.sh, then the same with --build-arg BASE_IMAGE=sluice-base.
-ARG BASE_IMAGE=eclipse-temurin:17-jre
+ARG BASE_IMAGE=eclipse-temurin:25-jre
 FROM ${BASE_IMAGE}
 ENV LANG=C.UTF-8 PATH=/opt/sluice:$PATH
 # The archive of classes belongs to the Java and the place it is made in: here. Any failure only makes starts slower.

@@ -57,7 +57,7 @@
             <phase>${release.phase}</phase>
             <goals><goal>unpack</goal></goals>
             <configuration>
-              <artifactItems><artifactItem><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-core-java</artifactId><version>9.0.5</version></artifactItem></artifactItems>
+              <artifactItems><artifactItem><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-core-java</artifactId><version>13.5.0</version></artifactItem></artifactItems>
               <includes>licenses/0BSD.txt,licenses/Apache-2.0.txt,licenses/BSD-2-Clause.txt,licenses/BSD-3-Clause.txt,licenses/EPL-2.0.txt,licenses/MIT.txt,licenses/MIT-0.txt</includes>
               <outputDirectory>${project.build.directory}/dist</outputDirectory>
               <overWriteReleases>true</overWriteReleases>

@@ -19,7 +19,7 @@
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-docker</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope></dependency>
     <!-- Processes on loopback for the tests: see io.sluice.tools.local. -->
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-cluster-tools</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit6</artifactId><scope>test</scope></dependency>
     <!-- Without Selenium Manager, which downloads browsers and drivers. The tests use those on the PATH. -->
     <dependency>
       <groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope>

@@ -13,7 +13,7 @@
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-sync-sender</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-sync-sender</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-common</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit6</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

@@ -7,7 +7,6 @@
   <version>1</version>
   <packaging>pom</packaging>
   <dependencies>
-    <!-- The last version that runs on JDK 17. -->
-    <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>2.42.0</version></dependency>
+    <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>2.54.0</version></dependency>
   </dependencies>
 </project>

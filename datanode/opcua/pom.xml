@@ -8,7 +8,7 @@
 
   <properties>
     <!-- Milo needs Netty 4.1, so this module runs in its own class loader. -->
-    <netty.version>4.1.136.Final</netty.version>
+    <netty.version>4.1.142.Final</netty.version>
   </properties>
 
   <dependencies>

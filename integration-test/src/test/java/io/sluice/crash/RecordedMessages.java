@@ -53,7 +53,7 @@ final class RecordedMessages {
       MqttPublisher client = MqttPublisher.connect(node.mqtt());
       for (int value = 1; value <= MESSAGES; value++) {
         String payload = "{\"ts\":%d,\"v\":%d}".formatted(value, value);
-        var unused =
+        var _ =
             sending.schedule(
                 () -> {
                   client.send(database + "/d", payload);

@@ -52,7 +52,7 @@ public record ChartBench(ChartFleet fleet, Predicate<String> chosen, int warmUps
                 .toArray(double[][]::new);
         lines.add(QueryTable.line(timing.chart().name(), timing.chart().values(), ms));
       }
-      return lines;
+      return List.copyOf(lines);
     }
   }
 

@@ -31,6 +31,9 @@ public final class TlsFailure {
   private static final Pattern PLAIN_ALERT =
       Pattern.compile("OPENSSL_internal:BAD_PACKET_LENGTH|AEAD cipher fragment \\(2\\)");
 
+  /** Recent JDKs begin a message with the name of the alert that they send. */
+  private static final Pattern SENT_ALERT = Pattern.compile("^\\(\\w+\\) ");
+
   private static final String NO_TLS = "the other end does not speak TLS";
 
   /** The JDK tells these apart by their text only; one it words anew is shown as it is. */
@@ -104,7 +107,8 @@ public final class TlsFailure {
       // By its name: Raft brings a Netty of its own.
       return cause.getClass().getSimpleName().equals("NotSslRecordException")
           ? Optional.of(NO_TLS)
-          : Optional.ofNullable(WORDED.get(cause.getMessage()));
+          : Optional.ofNullable(
+              WORDED.get(SENT_ALERT.matcher(cause.getMessage()).replaceFirst("")));
     }
     return Optional.empty();
   }

@@ -67,6 +67,7 @@ class RateScheduleTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
+      quoteCharacter = '"',
       value = {
         ";|0 entries",
         "mon 08-18|days, hours and a rate",

@@ -19,6 +19,11 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
 import org.eclipse.milo.opcua.stack.core.UaException;
+import org.eclipse.milo.opcua.stack.core.security.CertificateGroup;
+import org.eclipse.milo.opcua.stack.core.security.CertificateValidator;
+import org.eclipse.milo.opcua.stack.core.security.DefaultCertificateGroup;
+import org.eclipse.milo.opcua.stack.core.security.MemoryCertificateQuarantine;
+import org.eclipse.milo.opcua.stack.core.security.MemoryTrustListManager;
 import org.eclipse.milo.opcua.stack.core.util.CertificateUtil;
 import org.eclipse.milo.opcua.stack.core.util.SelfSignedCertificateBuilder;
 import org.eclipse.milo.opcua.stack.core.util.SelfSignedCertificateGenerator;
@@ -55,6 +60,16 @@ public record ApplicationCertificate(KeyPair keys, X509Certificate certificate) 
     } catch (Exception e) {
       throw new IOException("cannot create a certificate: " + e.getMessage(), e);
     }
+  }
+
+  /** Returns this certificate as Milo takes it, together with the check of the peer's. */
+  public CertificateGroup group(CertificateValidator peers) {
+    return DefaultCertificateGroup.forIdentity(
+        keys,
+        new X509Certificate[] {certificate},
+        new MemoryTrustListManager(),
+        new MemoryCertificateQuarantine(),
+        peers);
   }
 
   /** Returns the file that an operator gives to a server. */

@@ -14,7 +14,6 @@ import io.sluice.common.thread.Lane;
 import io.sluice.datanode.collector.port.ServerException;
 import java.io.IOException;
 import java.nio.ByteOrder;
-import java.security.KeyPair;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,11 +25,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.eclipse.milo.opcua.stack.core.NodeIds;
 import org.eclipse.milo.opcua.stack.core.StatusCodes;
 import org.eclipse.milo.opcua.stack.core.UaException;
 import org.eclipse.milo.opcua.stack.core.UaServiceFaultException;
 import org.eclipse.milo.opcua.stack.core.encoding.EncodingContext;
+import org.eclipse.milo.opcua.stack.core.security.CertificateIdentity;
 import org.eclipse.milo.opcua.stack.core.security.CertificateValidator;
+import org.eclipse.milo.opcua.stack.core.security.SecurityPolicyProfile;
 import org.eclipse.milo.opcua.stack.core.types.UaRequestMessageType;
 import org.eclipse.milo.opcua.stack.core.types.UaResponseMessageType;
 import org.eclipse.milo.opcua.stack.core.types.builtin.DateTime;
@@ -204,18 +206,14 @@ final class Connection implements ClientApplicationContext, AutoCloseable {
   }
 
   @Override
-  public Optional<KeyPair> getKeyPair() {
-    return own.map(ApplicationCertificate::keys);
-  }
-
-  @Override
-  public Optional<X509Certificate> getCertificate() {
-    return own.map(ApplicationCertificate::certificate);
-  }
-
-  @Override
-  public Optional<X509Certificate[]> getCertificateChain() {
-    return getCertificate().map(one -> new X509Certificate[] {one});
+  public Optional<CertificateIdentity> getCertificateIdentity(SecurityPolicyProfile policy) {
+    return own.map(
+        application ->
+            new CertificateIdentity(
+                application.group(getCertificateValidator()),
+                NodeIds.RsaSha256ApplicationCertificateType,
+                application.keys(),
+                new X509Certificate[] {application.certificate()}));
   }
 
   @Override

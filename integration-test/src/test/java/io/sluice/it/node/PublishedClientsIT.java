@@ -59,14 +59,30 @@ class PublishedClientsIT {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"session-1.1.2", "session-1.3.2", "session-2.0.7", "jdbc-1.3.2", "jdbc-2.0.5"})
+      strings = {
+        "session-1.1.2",
+        "session-1.3.2",
+        "session-2.0.7",
+        "session-2.0.12",
+        "jdbc-1.3.2",
+        "jdbc-2.0.5",
+        "jdbc-2.0.12"
+      })
   void aPublishedClientDoesItsWork(String client) throws Exception {
     work(client, server, "");
   }
 
   /** Without the clients of version 1.1, which have no TLS. */
   @ParameterizedTest
-  @ValueSource(strings = {"session-1.3.2", "session-2.0.7", "jdbc-1.3.2", "jdbc-2.0.5"})
+  @ValueSource(
+      strings = {
+        "session-1.3.2",
+        "session-2.0.7",
+        "session-2.0.12",
+        "jdbc-1.3.2",
+        "jdbc-2.0.5",
+        "jdbc-2.0.12"
+      })
   void aPublishedClientDoesItsWorkWithTls(String client) throws Exception {
     String options =
         client.startsWith("session")
@@ -129,7 +145,7 @@ class PublishedClientsIT {
 
   /** The source with the class and package names of the client's version. */
   private static String wordsOf(String client, String source) {
-    boolean second = client.endsWith("2.0.7");
+    boolean second = client.startsWith("session-2.");
     return source
         .replace(
             "TSFILE_ENUMS",

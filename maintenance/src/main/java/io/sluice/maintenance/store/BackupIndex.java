@@ -164,7 +164,7 @@ public record BackupIndex(UUID clusterId, List<NodeBackup> nodes, List<Stripe> s
                   .map(all::get)
                   .toList()));
     }
-    return stripes;
+    return List.copyOf(stripes);
   }
 
   private static String nextLine(BufferedReader in) throws IOException {

@@ -107,7 +107,7 @@ public sealed interface BalanceCommand extends Command {
         records.add(new MetadataRecord.LogPinned(id, true));
       }
       records.add(new MetadataRecord.LogSplitSet(split.afterSwitch()));
-      return records;
+      return List.copyOf(records);
     }
   }
 

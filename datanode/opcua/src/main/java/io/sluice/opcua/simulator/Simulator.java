@@ -6,20 +6,12 @@ import io.sluice.opcua.ApplicationCertificate;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.security.KeyPair;
-import java.security.cert.X509Certificate;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import org.eclipse.milo.opcua.sdk.server.EndpointConfig;
 import org.eclipse.milo.opcua.sdk.server.OpcUaServer;
 import org.eclipse.milo.opcua.sdk.server.OpcUaServerConfig;
-import org.eclipse.milo.opcua.stack.core.security.CertificateManager;
-import org.eclipse.milo.opcua.stack.core.security.DefaultApplicationGroup;
 import org.eclipse.milo.opcua.stack.core.security.DefaultCertificateManager;
-import org.eclipse.milo.opcua.stack.core.security.MemoryCertificateQuarantine;
-import org.eclipse.milo.opcua.stack.core.security.MemoryCertificateStore;
-import org.eclipse.milo.opcua.stack.core.security.MemoryTrustListManager;
-import org.eclipse.milo.opcua.stack.core.security.RsaSha256CertificateFactory;
 import org.eclipse.milo.opcua.stack.core.security.SecurityPolicy;
 import org.eclipse.milo.opcua.stack.core.types.builtin.LocalizedText;
 import org.eclipse.milo.opcua.stack.core.types.enumerated.MessageSecurityMode;
@@ -63,7 +55,8 @@ public final class Simulator {
             OpcUaServerConfig.builder()
                 .setApplicationName(LocalizedText.english("Sluice simulator"))
                 .setApplicationUri(own.uri())
-                .setCertificateManager(certificates(own))
+                .setCertificateManager(
+                    new DefaultCertificateManager(own.group((chain, uri, hosts) -> {})))
                 .setEndpoints(
                     Set.of(
                         endpoint
@@ -79,31 +72,5 @@ public final class Simulator {
     System.out.println(
         "server_certificate = " + ApplicationCertificate.fingerprint(own.certificate()));
     new BufferedReader(new InputStreamReader(System.in, UTF_8)).lines().forEach(machines::apply);
-  }
-
-  private static CertificateManager certificates(ApplicationCertificate own) throws IOException {
-    var factory =
-        new RsaSha256CertificateFactory() {
-          @Override
-          protected KeyPair createRsaSha256KeyPair() {
-            return own.keys();
-          }
-
-          @Override
-          protected X509Certificate[] createRsaSha256CertificateChain(KeyPair keys) {
-            return new X509Certificate[] {own.certificate()};
-          }
-        };
-    try {
-      return new DefaultCertificateManager(
-          new MemoryCertificateQuarantine(),
-          DefaultApplicationGroup.createAndInitialize(
-              new MemoryTrustListManager(),
-              new MemoryCertificateStore(),
-              factory,
-              (chain, uri, hosts) -> {}));
-    } catch (Exception e) {
-      throw new IOException("cannot use the certificate: " + e.getMessage(), e);
-    }
   }
 }

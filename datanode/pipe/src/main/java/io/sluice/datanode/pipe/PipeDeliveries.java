@@ -63,7 +63,7 @@ record PipeDeliveries(
                           position.at().index(),
                           position.receiver())));
     }
-    return pipes;
+    return List.copyOf(pipes);
   }
 
   /**

@@ -167,7 +167,7 @@ public final class SimDisk {
       NameChange first = changes.get(0);
       if (first.directory() == inode
           || changes.get(changes.size() - 1).directory() == inode
-          || (syncsNames && first.after() == inode)
+          || (syncsNames && inode.equals(first.after()))
           || overlap(changes, durable)) {
         durable.addAll(unsynced.remove(i));
       }

@@ -116,10 +116,12 @@ public final class OpenTsFile implements FileBytes, AutoCloseable {
   /** Returns the definitions that the chunks do not show. Only a compact file has any. */
   public synchronized Definitions definitions() throws IOException {
     if (definitions == null) {
-      Map<String, String> properties =
+      Map<String, byte[]> properties =
           indexed(reader -> reader.readFileMetadata().getTsFileProperties());
+      byte[] property = properties == null ? null : properties.get(Definitions.PROPERTY);
       definitions =
-          parseDefinitions(properties == null ? null : properties.get(Definitions.PROPERTY));
+          parseDefinitions(
+              property == null ? null : new String(property, TSFileConfig.STRING_CHARSET));
     }
     return definitions;
   }

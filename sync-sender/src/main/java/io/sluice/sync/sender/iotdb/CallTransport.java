@@ -63,6 +63,9 @@ final class CallTransport extends TTransport {
   public void updateKnownMessageSize(long size) {}
 
   @Override
+  public void resetMessageSizeAndConsumedBytes(long size) {}
+
+  @Override
   public boolean isOpen() {
     return connection.isOpen();
   }

@@ -24,7 +24,8 @@ public final class ClusterCollectors implements Supplier<List<CollectorInfo>> {
   public List<CollectorInfo> get() {
     List<CollectorInfo> all = new ArrayList<>(here.get());
     all.addAll(others.ask("SHOW COLLECTORS", DataNodeService.Client::collectors, rows -> rows));
-    all.sort(Comparator.comparing(CollectorInfo::getName).thenComparing(CollectorInfo::getNodeId));
+    all.sort(
+        Comparator.comparing(CollectorInfo::getName).thenComparingInt(CollectorInfo::getNodeId));
     return all;
   }
 }

@@ -97,6 +97,7 @@ class UserFunctionsTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '>',
+      quoteCharacter = '"',
       value = {
         "'by'='size' > 1 2;4 2;11 1",
         "'by'='size', 'step'='1' > 1 2;3 2;4 2;10 2;11 1",
@@ -122,6 +123,8 @@ class UserFunctionsTest {
     execute("insert into root.p.a(time, n) values (4, 4)");
     assertThatThrownBy(() -> ask("select doubled(n) from root.p.a"))
         .hasMessage("Function doubled failed: java.lang.IllegalArgumentException: a 4");
+    assertThatThrownBy(() -> ask("select doubled(n, 'type'='OBJECT') from root.p.a"))
+        .hasMessageEndingWith("the result type OBJECT is not supported");
   }
 
   @Test

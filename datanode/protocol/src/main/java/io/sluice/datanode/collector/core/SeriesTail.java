@@ -135,6 +135,6 @@ final class SeriesTail {
         changes.add(point);
       }
     }
-    return changes;
+    return List.copyOf(changes);
   }
 }

@@ -93,6 +93,9 @@ final class FrameTransport extends TTransport {
   }
 
   @Override
+  public void resetMessageSizeAndConsumedBytes(long size) {}
+
+  @Override
   public void updateKnownMessageSize(long lengthBytes) {}
 
   /** A list, string or map that claims more than the frame still holds is refused unread. */

@@ -42,8 +42,8 @@ public final class TahuPayloads {
   public static Metric withQuality(int quality, Metric metric) throws SparkplugException {
     metric.setProperties(
         new PropertySet.PropertySetBuilder()
-            .addProperty("engHigh", new PropertyValue(PropertyDataType.Int32, 100))
-            .addProperty("Quality", new PropertyValue(PropertyDataType.Int32, quality))
+            .addProperty("engHigh", new PropertyValue<>(PropertyDataType.Int32, 100))
+            .addProperty("Quality", new PropertyValue<>(PropertyDataType.Int32, quality))
             .createPropertySet());
     return metric;
   }

@@ -35,7 +35,7 @@ final class PickedValues {
       missing[row] = positions[row] == NONE;
     }
     Optional<boolean[]> nulls = Nulls.orNone(missing);
-    switch (Builders.stored(type)) {
+    return switch (Builders.stored(type)) {
       case DOUBLE -> {
         double[] picked = new double[rows];
         for (int row = 0; row < rows; row++) {
@@ -44,7 +44,7 @@ final class PickedValues {
             picked[row] = at == EARLIER ? earlier.getDouble(0) : values.getDouble(at);
           }
         }
-        return new DoubleColumn(rows, nulls, picked);
+        yield new DoubleColumn(rows, nulls, picked);
       }
       case FLOAT -> {
         float[] picked = new float[rows];
@@ -54,7 +54,7 @@ final class PickedValues {
             picked[row] = at == EARLIER ? earlier.getFloat(0) : values.getFloat(at);
           }
         }
-        return new FloatColumn(rows, nulls, picked);
+        yield new FloatColumn(rows, nulls, picked);
       }
       case INT64 -> {
         long[] picked = new long[rows];
@@ -64,7 +64,7 @@ final class PickedValues {
             picked[row] = at == EARLIER ? earlier.getLong(0) : values.getLong(at);
           }
         }
-        return new LongColumn(rows, nulls, picked);
+        yield new LongColumn(rows, nulls, picked);
       }
       case INT32 -> {
         int[] picked = new int[rows];
@@ -74,7 +74,7 @@ final class PickedValues {
             picked[row] = at == EARLIER ? earlier.getInt(0) : values.getInt(at);
           }
         }
-        return new IntColumn(rows, nulls, picked);
+        yield new IntColumn(rows, nulls, picked);
       }
       case BOOLEAN -> {
         boolean[] picked = new boolean[rows];
@@ -84,7 +84,7 @@ final class PickedValues {
             picked[row] = at == EARLIER ? earlier.getBoolean(0) : values.getBoolean(at);
           }
         }
-        return new BooleanColumn(rows, nulls, picked);
+        yield new BooleanColumn(rows, nulls, picked);
       }
       default -> {
         Binary[] picked = new Binary[rows];
@@ -94,8 +94,8 @@ final class PickedValues {
             picked[row] = at == EARLIER ? earlier.getBinary(0) : values.getBinary(at);
           }
         }
-        return new BinaryColumn(rows, nulls, picked);
+        yield new BinaryColumn(rows, nulls, picked);
       }
-    }
+    };
   }
 }

@@ -98,6 +98,9 @@ public final class UserCall {
           function.validate(new UDFParameterValidator(parameters));
           beforeStart.run();
           configured.check();
+          if (configured.getOutputDataType() == Type.OBJECT) {
+            throw new IllegalArgumentException("the result type OBJECT is not supported");
+          }
         });
   }
 

@@ -28,6 +28,7 @@ record UserRow(long time, List<Type> types, Object[] values) implements Row {
       case DOUBLE -> column.getDouble(row);
       case BOOLEAN -> column.getBoolean(row);
       case TEXT, STRING, BLOB -> new Binary(column.getBinary(row).getValues());
+      case OBJECT -> throw new IllegalArgumentException("no series has the type OBJECT");
     };
   }
 

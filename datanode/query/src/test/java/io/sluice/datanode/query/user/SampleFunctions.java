@@ -56,7 +56,7 @@ public final class SampleFunctions {
     @Override
     public void beforeStart(UDFParameters parameters, UDTFConfigurations configurations) {
       configurations
-          .setOutputDataType(Type.TEXT)
+          .setOutputDataType(Type.valueOf(parameters.getStringOrDefault("type", "TEXT")))
           .setAccessStrategy(new MappableRowByRowAccessStrategy());
     }
 

@@ -11,6 +11,7 @@ import org.apache.ratis.protocol.Message;
  * The answers that a log owes. Raft never gives those that are pending when its log fails.
  * Thread-safe.
  */
+@SuppressWarnings({"UndefinedEquals", "CollectionUndefinedEquality"}) // Futures have identity.
 final class PendingAnswers {
   private final Set<CompletableFuture<Message>> pending = new LinkedHashSet<>();
   private boolean failed;
@@ -30,7 +31,6 @@ final class PendingAnswers {
     return !failed && pending.add(answer);
   }
 
-  @SuppressWarnings("CollectionUndefinedEquality") // Futures are compared by identity.
   private synchronized void remove(CompletableFuture<Message> answer) {
     pending.remove(answer);
   }
