@@ -3,10 +3,15 @@ package io.sluice.it.containers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.common.net.TcpForwarder;
 import io.sluice.it.Sql;
 import io.sluice.it.TestClusters;
+import io.sluice.tools.link.DelayLine;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -73,12 +78,21 @@ class RoughRoadIT {
 
   @Test
   void everyAnswerIsLate() throws Exception {
-    long delayMs = 400;
-    try (DelayingProxy proxy =
-        DelayingProxy.open(
-            CLUSTERS.containers().network().ownAddress(),
-            new InetSocketAddress(cloudAddress(), SluiceNode.CLIENT_PORT),
-            delayMs)) {
+    var passedBytes = new LongAdder();
+    var late =
+        new DelayLine(
+            64 << 10,
+            bytes -> {
+              passedBytes.add(bytes);
+              long nowNs = System.nanoTime();
+              return new DelayLine.Times(nowNs, nowNs + TimeUnit.MILLISECONDS.toNanos(400));
+            });
+    var target = new InetSocketAddress(cloudAddress(), SluiceNode.CLIENT_PORT);
+    try (var proxy =
+        new TcpForwarder(
+            InetAddress.getByName(CLUSTERS.containers().network().ownAddress()),
+            () -> target,
+            () -> new TcpForwarder.Pumps(late, late))) {
       try (Sql sender = edge.sql()) {
         sender.run(
             "CREATE PIPESINK far AS IoTDB (ip='"
@@ -90,7 +104,7 @@ class RoughRoadIT {
       try (AcknowledgedRows rows = flowing("late", "far")) {
         rows.write(ROUNDS);
         rows.awaitEverywhere(edge, cloud, "late", ARRIVAL_MAX);
-        assertThat(proxy.passedBytes()).as("bytes that came the long way").isPositive();
+        assertThat(passedBytes.sum()).as("bytes that came the long way").isPositive();
       }
     }
   }

@@ -1,15 +1,8 @@
 package io.sluice.it.opcua;
 
+import io.sluice.common.net.TcpForwarder;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.util.Queue;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -17,30 +10,17 @@ import java.util.concurrent.atomic.AtomicInteger;
  * them to be sent.
  */
 final class Cable implements AutoCloseable {
-  private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-  private final ExecutorService threads = Executors.newCachedThreadPool();
-  private final Queue<Socket> sockets = new ConcurrentLinkedQueue<>();
   private final AtomicInteger messagesUntilBreak = new AtomicInteger();
+  private final TcpForwarder forwarder;
   private volatile boolean plugged = true;
 
   Cable(int target) throws IOException {
-    start(
-        () -> {
-          while (true) {
-            Socket near = server.accept();
-            sockets.add(near);
-            start(() -> connect(near, target));
-          }
-        });
-  }
-
-  /** A task ends with an exception when its socket is closed. */
-  private void start(Callable<Void> task) {
-    var unused = threads.submit(task);
+    var pump = TcpForwarder.Pump.through(this::passes);
+    forwarder = TcpForwarder.to(() -> target, () -> new TcpForwarder.Pumps(pump, pump));
   }
 
   String url() {
-    return "opc.tcp://127.0.0.1:" + server.getLocalPort();
+    return "opc.tcp://127.0.0.1:" + forwarder.port();
   }
 
   /**
@@ -56,41 +36,21 @@ final class Cable implements AutoCloseable {
   }
 
   /** Closes the connections, which have lost bytes. */
-  void plugIn() throws IOException {
-    for (Socket socket = sockets.poll(); socket != null; socket = sockets.poll()) {
-      socket.close();
-    }
+  void plugIn() {
+    forwarder.disconnectAll();
     plugged = true;
   }
 
-  private Void connect(Socket near, int target) throws IOException {
-    try (near;
-        var far = new Socket(InetAddress.getLoopbackAddress(), target)) {
-      start(() -> forward(far, near));
-      return forward(near, far);
+  private boolean passes(byte[] bytes, int count) throws IOException {
+    if (new String(bytes, 0, Math.min(count, 4), StandardCharsets.US_ASCII).equals("MSGF")
+        && messagesUntilBreak.decrementAndGet() == 0) {
+      throw new IOException("the cable breaks");
     }
-  }
-
-  private Void forward(Socket from, Socket to) throws IOException {
-    try (to) {
-      byte[] buffer = new byte[8_192];
-      for (int count; (count = from.getInputStream().read(buffer)) > 0; ) {
-        if (new String(buffer, 0, 4, StandardCharsets.US_ASCII).equals("MSGF")
-            && messagesUntilBreak.decrementAndGet() == 0) {
-          break;
-        }
-        if (plugged) {
-          to.getOutputStream().write(buffer, 0, count);
-        }
-      }
-    }
-    return null;
+    return plugged;
   }
 
   @Override
   public void close() throws IOException {
-    server.close();
-    plugIn();
-    threads.shutdown();
+    forwarder.close();
   }
 }

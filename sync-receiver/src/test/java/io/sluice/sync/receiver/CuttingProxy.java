@@ -1,11 +1,9 @@
 package io.sluice.sync.receiver;
 
+import io.sluice.common.net.TcpForwarder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -17,28 +15,24 @@ import java.util.function.IntSupplier;
  * bytes in a random direction while it is told to.
  */
 final class CuttingProxy implements AutoCloseable {
-  private final ServerSocket server;
-  private final IntSupplier targetPort;
+  private final TcpForwarder forwarder;
   private final Random random;
   private final int cutAfterBytesMax;
   private final AtomicInteger cuts = new AtomicInteger();
   private final AtomicLong bytesUp = new AtomicLong();
   private volatile boolean cutting = true;
   private volatile boolean flipping;
-  private volatile boolean closed;
   private boolean frozen;
   private long allowedBytes = Long.MAX_VALUE;
 
   CuttingProxy(IntSupplier targetPort, long seed, int cutAfterBytesMax) throws IOException {
-    this.targetPort = targetPort;
     this.random = new Random(seed);
     this.cutAfterBytesMax = cutAfterBytesMax;
-    this.server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-    start(this::acceptAll);
+    this.forwarder = TcpForwarder.to(targetPort, this::accepted);
   }
 
   int port() {
-    return server.getLocalPort();
+    return forwarder.port();
   }
 
   /** What senders have said so far, over all connections. */
@@ -72,100 +66,52 @@ final class CuttingProxy implements AutoCloseable {
   }
 
   /** Returns how many bytes to read next. */
-  private synchronized int awaitAllowance(boolean up, int bytesMax) {
+  private synchronized int awaitAllowance(boolean up, int bytesMax) throws InterruptedException {
     awaitWhile(() -> up && bytesUp.get() >= allowedBytes);
     return up ? (int) Math.min(bytesMax, allowedBytes - bytesUp.get()) : bytesMax;
   }
 
-  private synchronized void awaitWhile(BooleanSupplier blocked) {
-    try {
-      while (blocked.getAsBoolean()) {
-        wait();
-      }
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
+  private synchronized void awaitWhile(BooleanSupplier blocked) throws InterruptedException {
+    while (blocked.getAsBoolean()) {
+      wait();
     }
   }
 
-  private static void start(Runnable task) {
-    Thread thread = new Thread(task, "cutting-proxy");
-    thread.setDaemon(true);
-    thread.start();
+  private synchronized TcpForwarder.Pumps accepted() {
+    boolean up = random.nextBoolean();
+    int cutUp = up ? random.nextInt(cutAfterBytesMax) : Integer.MAX_VALUE;
+    int cutDown = up ? Integer.MAX_VALUE : random.nextInt(400);
+    return new TcpForwarder.Pumps(
+        (in, out) -> pump(in, out, cutUp, true), (in, out) -> pump(in, out, cutDown, false));
   }
 
-  private void acceptAll() {
-    while (!closed) {
-      try {
-        Socket near = server.accept();
-        Socket far;
-        try {
-          far = new Socket(InetAddress.getLoopbackAddress(), targetPort.getAsInt());
-        } catch (IOException e) {
-          near.close();
-          continue;
-        }
-        int cutUp;
-        int cutDown;
-        synchronized (random) {
-          boolean up = random.nextBoolean();
-          cutUp = up ? random.nextInt(cutAfterBytesMax) : Integer.MAX_VALUE;
-          cutDown = up ? Integer.MAX_VALUE : random.nextInt(400);
-        }
-        start(() -> pump(near, far, cutUp, true));
-        start(() -> pump(far, near, cutDown, false));
-      } catch (IOException e) {
-        // The server socket was closed: nothing more to accept.
-        return;
-      }
-    }
-  }
-
-  private void pump(Socket from, Socket to, int cutAfterBytes, boolean up) {
+  private void pump(InputStream in, OutputStream out, int cutAfterBytes, boolean up)
+      throws IOException, InterruptedException {
     byte[] buffer = new byte[1 << 14];
     int left = cutAfterBytes;
-    try (from;
-        to) {
-      InputStream in = from.getInputStream();
-      OutputStream out = to.getOutputStream();
-      int count;
-      while ((count = in.read(buffer, 0, awaitAllowance(up, buffer.length))) >= 0) {
-        awaitWhile(() -> frozen);
-        if (cutting && count >= left) {
-          cuts.incrementAndGet();
-          if (!flipping || !up) {
-            out.write(buffer, 0, left);
-            return;
-          }
-          buffer[left == count ? count - 1 : left] ^= 4;
-          left = Integer.MAX_VALUE;
-        } else {
-          left -= count;
+    int count;
+    while ((count = in.read(buffer, 0, awaitAllowance(up, buffer.length))) >= 0) {
+      awaitWhile(() -> frozen);
+      if (cutting && count >= left) {
+        cuts.incrementAndGet();
+        if (!flipping || !up) {
+          out.write(buffer, 0, left);
+          throw new IOException("the connection is cut");
         }
-        out.write(buffer, 0, count);
-        out.flush();
-        if (up) {
-          bytesUp.addAndGet(count);
-        }
+        buffer[left == count ? count - 1 : left] ^= 4;
+        left = Integer.MAX_VALUE;
+      } else {
+        left -= count;
       }
-    } catch (IOException e) {
-      // One end is gone; closing the other is all that is left to do.
-      closeBoth(from, to);
-    }
-  }
-
-  private static void closeBoth(Socket from, Socket to) {
-    for (Socket socket : new Socket[] {from, to}) {
-      try {
-        socket.close();
-      } catch (IOException e) {
-        throw new IllegalStateException(e);
+      out.write(buffer, 0, count);
+      if (up) {
+        bytesUp.addAndGet(count);
       }
     }
   }
 
   @Override
   public void close() throws IOException {
-    closed = true;
-    server.close();
+    forwarder.close();
   }
 }
