@@ -1,15 +1,14 @@
 package io.sluice.common.config;
 
+import io.sluice.common.time.DurationSyntax;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The parameters of scheduled backups. */
 public final class BackupParameters {
-  private static final Pattern INTERVAL_TEXT = Pattern.compile("([1-9]\\d{0,5}) ?([smhd])");
-  private static final String INTERVAL_RANGE = "a number followed by s, m, h or d";
+  private static final Duration INTERVAL_MIN = Duration.ofSeconds(1);
+  private static final Duration INTERVAL_MAX = Duration.ofDays(999_999);
+  private static final String INTERVAL_RANGE = "a duration of at least 1s, such as 1h30m or 1w";
 
   public static final Parameter<String> TARGET =
       parameter(
@@ -95,16 +94,10 @@ public final class BackupParameters {
   }
 
   private static Duration interval(String text) {
-    Matcher parts = INTERVAL_TEXT.matcher(text.toLowerCase(Locale.ROOT));
-    if (!parts.matches()) {
-      throw new IllegalArgumentException("'" + text + "' is not an interval such as 15m, 1h or 7d");
-    }
-    long count = Long.parseLong(parts.group(1));
-    return switch (parts.group(2)) {
-      case "s" -> Duration.ofSeconds(count);
-      case "m" -> Duration.ofMinutes(count);
-      case "h" -> Duration.ofHours(count);
-      default -> Duration.ofDays(count);
-    };
+    return DurationSyntax.setting(text, INTERVAL_MIN, INTERVAL_MAX)
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "'" + text + "' is not an interval such as 15m, 1h or 7d"));
   }
 }

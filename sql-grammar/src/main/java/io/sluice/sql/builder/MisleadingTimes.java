@@ -1,5 +1,6 @@
 package io.sluice.sql.builder;
 
+import io.sluice.common.time.DurationSyntax;
 import io.sluice.sql.grammar.SqlGrammar;
 import io.sluice.sql.refusal.ParseRefusal;
 import java.time.LocalDate;
@@ -21,8 +22,6 @@ import org.antlr.v4.runtime.tree.TerminalNode;
  * note.
  */
 public final class MisleadingTimes {
-  private static final Pattern CAPITAL_M = Pattern.compile("(?<=\\d)M(?!\\p{Alpha})");
-
   private static final String YEAR = "(?<year>(?:19|2[01])\\d\\d)";
   private static final String MONTH = "(?<month>0?[1-9]|1[0-2])";
 
@@ -51,8 +50,8 @@ public final class MisleadingTimes {
 
   /** Returns the note for a duration with the unit {@code M}. */
   public static Optional<String> ofDuration(String duration) {
-    Matcher unit = CAPITAL_M.matcher(ParseRefusal.shown(duration));
-    return CAPITAL_M.matcher(duration).find()
+    Matcher unit = DurationSyntax.CAPITAL_M.matcher(ParseRefusal.shown(duration));
+    return DurationSyntax.CAPITAL_M.matcher(duration).find()
         ? Optional.of(
             "The unit M in %s means minutes. Write %s for months, or %s for minutes."
                 .formatted(

@@ -1,13 +1,14 @@
 package io.sluice.datanode.collector.config;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.DurationSyntax;
 import io.sluice.datanode.statement.schema.LegalPath;
 import java.net.URL;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.regex.Matcher;
@@ -27,10 +28,7 @@ public final class SectionBuilder {
       Pattern.compile(
           "opc\\.tcp://([\\w.-]{1,253}|\\[[\\p{XDigit}:.]+])(?::(\\d{1,5}))?(/\\S{0,500})?");
   private static final Pattern FINGERPRINT = Pattern.compile("sha256(\\p{XDigit}{64})");
-  private static final Pattern DURATION = Pattern.compile("(\\d{1,7}) ?((?i:ms|s|h)|m)");
   private static final Pattern NUMBER = Pattern.compile("\\d{1,18}(\\.\\d{1,18})?");
-  private static final Map<String, Long> UNITS =
-      Map.of("ms", 1L, "s", 1_000L, "m", 60_000L, "h", 3_600_000L);
 
   private static final Pattern SCOPED = Pattern.compile("(?i)(.{1,50}?) +for +(.*)");
   private static final int RULES_MAX = 100;
@@ -195,18 +193,18 @@ public final class SectionBuilder {
   }
 
   private static long durationMs(String value, String least, String greatest, String examples) {
-    require(
-        millis(value) >= millis(least) && millis(value) <= millis(greatest),
-        "'%s' is not a duration from %s to %s, such as %s"
-            .formatted(value, least, greatest, examples));
-    return millis(value);
+    return DurationSyntax.setting(value, length(least), length(greatest))
+        .filter(any -> !DurationSyntax.CAPITAL_M.matcher(value).find())
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "'%s' is not a duration from %s to %s, such as %s"
+                        .formatted(value, least, greatest, examples)))
+        .toMillis();
   }
 
-  private static long millis(String duration) {
-    Matcher parts = DURATION.matcher(duration);
-    return parts.matches()
-        ? Long.parseLong(parts.group(1)) * UNITS.get(parts.group(2).toLowerCase(Locale.ROOT))
-        : 0;
+  private static Duration length(String limit) {
+    return DurationSyntax.parts(limit).orElseThrow().get(0).length();
   }
 
   private static boolean isFirst(String value, String first, String second) {

@@ -1,5 +1,6 @@
 package io.sluice.datanode.http.data;
 
+import io.sluice.common.time.DurationSyntax;
 import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
@@ -17,6 +18,7 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,9 +27,7 @@ import java.util.stream.Stream;
 /** Reads the times and durations among the parameters of a link. */
 final class LinkTimes {
   /** Only lower case is accepted, because SQL would read {@code 6M} as six minutes. */
-  private static final Pattern AMOUNT = Pattern.compile("(\\d++)(y|mo|ms|us|ns|[wdhms])");
-
-  private static final Pattern DURATION = Pattern.compile("(?:" + AMOUNT + ")++");
+  private static final Pattern DURATION = Pattern.compile("[0-9a-z]++");
 
   private static final Pattern RELATIVE = Pattern.compile("now|(?:now)?-(" + DURATION + ")");
 
@@ -90,7 +90,11 @@ final class LinkTimes {
     Matcher relative = RELATIVE.matcher(text);
     if (relative.matches()) {
       try {
-        return text.equals("now") ? context.now() : ago(relative.group(1));
+        Optional<Long> time =
+            DurationSyntax.parts(text.equals("now") ? "" : relative.group(1)).map(this::ago);
+        if (time.isPresent()) {
+          return time.get();
+        }
       } catch (ParseRefusal | ArithmeticException | DateTimeException | NumberFormatException e) {
         throw parameters.invalid(name, "Use a shorter duration.");
       }
@@ -112,16 +116,13 @@ final class LinkTimes {
   }
 
   /** Days and weeks follow the calendar too, so that {@code -1d} is always on the previous day. */
-  private long ago(String duration) {
+  private long ago(List<DurationSyntax.Part> parts) {
     long time = context.now();
-    for (Matcher part = AMOUNT.matcher(duration); part.find(); ) {
-      long amount = Long.parseLong(part.group(1));
+    for (DurationSyntax.Part part : parts) {
       time =
-          switch (part.group(2)) {
-            case "d" -> base().timestamp(base().dateTime(time).minusDays(amount));
-            case "w" -> base().timestamp(base().dateTime(time).minusWeeks(amount));
-            default -> context.shift(time, /* back= */ true, part.group());
-          };
+          part.unit().isDateBased()
+              ? base().timestamp(base().dateTime(time).minus(part.amount(), part.unit()))
+              : DurationText.shift(time, -1, part, base());
     }
     return time;
   }

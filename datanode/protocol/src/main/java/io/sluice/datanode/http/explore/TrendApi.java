@@ -7,6 +7,7 @@ import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.thread.Backoff;
+import io.sluice.common.time.DurationSyntax;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
@@ -140,9 +141,9 @@ public final class TrendApi {
       return reporting -> Hold.UNLIMITED;
     }
     OptionalLong duration =
-        text.matches("\\d{1,6}[smhd]")
-            ? DurationText.fixedTicks(text, precision)
-            : OptionalLong.empty();
+        DurationSyntax.CAPITAL_M.matcher(text).find()
+            ? OptionalLong.empty()
+            : DurationText.fixedTicks(text, precision);
     long ticks =
         duration.orElseThrow(
             () -> JsonFields.invalid("hold", "auto, true, or a duration such as 10m"));

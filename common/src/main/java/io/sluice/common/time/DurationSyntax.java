@@ -1,0 +1,87 @@
+package io.sluice.common.time;
+
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The grammar of durations in statements, links and configuration files: a sequence of numbers with
+ * units, such as {@code 1h30m}, {@code 2w} or {@code 1mo}, in any letter case.
+ */
+public final class DurationSyntax {
+  /** Finds the unit of {@code 6M}, which means minutes although its author may mean months. */
+  public static final Pattern CAPITAL_M = Pattern.compile("(?<=\\d ?)M(?!\\p{Alpha})");
+
+  private static final Pattern PART = Pattern.compile("(\\d++)(\\p{Alpha}++)");
+  private static final Pattern SPACE_BEFORE_UNIT = Pattern.compile("(?<=\\d) (?=\\p{Alpha})");
+  private static final Map<String, ChronoUnit> UNITS =
+      Map.of(
+          "y", ChronoUnit.YEARS,
+          "mo", ChronoUnit.MONTHS,
+          "w", ChronoUnit.WEEKS,
+          "d", ChronoUnit.DAYS,
+          "h", ChronoUnit.HOURS,
+          "m", ChronoUnit.MINUTES,
+          "s", ChronoUnit.SECONDS,
+          "ms", ChronoUnit.MILLIS,
+          "us", ChronoUnit.MICROS,
+          "ns", ChronoUnit.NANOS);
+
+  private DurationSyntax() {}
+
+  /** A number with its unit. */
+  public record Part(long amount, ChronoUnit unit) {
+    /** Returns whether the length depends on the calendar. A day always has 24 hours. */
+    public boolean varies() {
+      return unit == ChronoUnit.YEARS || unit == ChronoUnit.MONTHS;
+    }
+
+    /** Returns the length of a part that does not vary. */
+    public Duration length() {
+      return unit.getDuration().multipliedBy(amount);
+    }
+  }
+
+  /**
+   * Returns the parts of a duration, or nothing if the text is not one.
+   *
+   * @throws NumberFormatException if a number is out of range
+   */
+  public static Optional<List<Part>> parts(String text) {
+    List<Part> parts = new ArrayList<>();
+    Matcher part = PART.matcher(text);
+    for (int start = 0; start < text.length(); start = part.end()) {
+      ChronoUnit unit =
+          part.region(start, text.length()).lookingAt()
+              ? UNITS.get(part.group(2).toLowerCase(Locale.ROOT))
+              : null;
+      if (unit == null) {
+        return Optional.empty();
+      }
+      parts.add(new Part(Long.parseLong(part.group(1)), unit));
+    }
+    return Optional.of(parts);
+  }
+
+  /**
+   * Returns the length of a duration in a configuration file, where a space may precede a unit. The
+   * result is empty unless it is a whole number of milliseconds from {@code min} to {@code max}.
+   */
+  public static Optional<Duration> setting(String text, Duration min, Duration max) {
+    try {
+      return parts(SPACE_BEFORE_UNIT.matcher(text).replaceAll(""))
+          .filter(parts -> parts.stream().noneMatch(Part::varies))
+          .flatMap(parts -> parts.stream().map(Part::length).reduce(Duration::plus))
+          .filter(sum -> sum.compareTo(min) >= 0 && sum.compareTo(max) <= 0)
+          .filter(sum -> sum.equals(sum.truncatedTo(ChronoUnit.MILLIS)));
+    } catch (ArithmeticException | NumberFormatException outOfRange) {
+      return Optional.empty();
+    }
+  }
+}
