@@ -1,7 +1,7 @@
 package io.sluice.confignode;
 
-import io.sluice.common.file.ChecksummedText;
 import io.sluice.common.file.DurableFiles;
+import io.sluice.common.file.StateFile;
 import io.sluice.confignode.raft.MetadataGroup;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -10,7 +10,6 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -20,7 +19,6 @@ import java.util.UUID;
  * {@code lock} keeps a second process out.
  */
 final class NodeFolder implements AutoCloseable {
-  private static final String VERSION = "1";
   private static final String IDENTITY = "identity";
   private static final String HAS_LOG = "has-log";
 
@@ -149,33 +147,17 @@ final class NodeFolder implements AutoCloseable {
   }
 
   private static Optional<NodeIdentity> identityIn(Path folder) throws IOException {
-    Path file = folder.resolve(IDENTITY);
-    if (!Files.exists(file)) {
-      return Optional.empty();
-    }
-    String body =
-        ChecksummedText.open(Files.readString(file))
-            .orElseThrow(
-                () ->
-                    new IOException(
-                        file
-                            + " is damaged. Restore it from a backup, or start with an empty"
-                            + " directory."));
-    Map<String, String> fields = new HashMap<>();
-    for (String line : body.split("\n")) {
-      int equals = line.indexOf('=');
-      fields.put(line.substring(0, equals), line.substring(equals + 1));
-    }
-    if (!VERSION.equals(fields.get("version"))) {
-      throw new IOException(
-          file + " was written by another release: version " + fields.get("version"));
-    }
-    return Optional.of(
-        new NodeIdentity(
-            UUID.fromString(fields.get("cluster_id")),
-            fields.get("cluster_name"),
-            Integer.parseInt(fields.get("node_id")),
-            Integer.parseInt(fields.get("raft_port"))));
+    return new StateFile(folder.resolve(IDENTITY))
+        .read(
+            lines -> {
+              Map<String, String> fields = StateFile.fields(lines);
+              return new NodeIdentity(
+                  UUID.fromString(fields.get("cluster_id")),
+                  fields.get("cluster_name"),
+                  Integer.parseInt(fields.get("node_id")),
+                  Integer.parseInt(fields.get("raft_port")));
+            },
+            "Restore it from a backup, or start with an empty directory.");
   }
 
   /** Durable when it returns. */
@@ -186,13 +168,12 @@ final class NodeFolder implements AutoCloseable {
     String fields =
         String.join(
             "\n",
-            "version=" + VERSION,
             "cluster_id=" + identity.clusterId(),
             "cluster_name=" + identity.clusterName(),
             "node_id=" + identity.nodeId(),
             "raft_port=" + identity.raftPort(),
             "");
-    DurableFiles.replace(folder.resolve(IDENTITY), ChecksummedText.seal(fields));
+    new StateFile(folder.resolve(IDENTITY)).write(fields);
   }
 
   @Override

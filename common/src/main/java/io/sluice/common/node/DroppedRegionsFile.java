@@ -1,10 +1,7 @@
 package io.sluice.common.node;
 
-import io.sluice.common.file.ChecksummedText;
-import io.sluice.common.file.DurableFiles;
+import io.sluice.common.file.StateFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.UUID;
@@ -15,37 +12,27 @@ import java.util.stream.Collectors;
  * data still has them, and the metadata no longer does. See {@code docs/formats/backup.md}.
  */
 public final class DroppedRegionsFile {
-  private static final String VERSION = "version=1\n";
-
-  private final Path file;
+  private final StateFile file;
 
   /** Refers to the file in a DataNode's system directory. */
   public DroppedRegionsFile(Path systemDirectory) {
-    this.file = systemDirectory.resolve("dropped-regions");
+    this.file = new StateFile(systemDirectory.resolve("dropped-regions"));
   }
 
   /** Replaces the list durably. An empty list has no file. */
   public void write(Set<UUID> regions) throws IOException {
     if (regions.isEmpty()) {
-      Files.deleteIfExists(file);
+      file.delete();
     } else {
-      String lines = regions.stream().map(id -> id + "\n").collect(Collectors.joining());
-      DurableFiles.replace(file, ChecksummedText.seal(VERSION + lines));
+      file.write(regions.stream().map(id -> id + "\n").collect(Collectors.joining()));
     }
   }
 
   /** Returns the listed regions. */
   public Set<UUID> read() throws IOException {
-    if (!Files.exists(file)) {
-      return Set.of();
-    }
-    return ChecksummedText.open(Files.readString(file, StandardCharsets.ISO_8859_1))
-        .filter(body -> body.startsWith(VERSION))
-        .orElseThrow(
-            () -> new IOException(file + " is corrupt or has an unknown version. Delete it."))
-        .lines()
-        .skip(1)
-        .map(UUID::fromString)
-        .collect(Collectors.toUnmodifiableSet());
+    return file.read(
+            lines -> lines.stream().map(UUID::fromString).collect(Collectors.toUnmodifiableSet()),
+            "Delete it.")
+        .orElse(Set.of());
   }
 }

@@ -1,10 +1,7 @@
 package io.sluice.confignode.raft;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.sluice.common.file.ChecksummedText;
-import io.sluice.common.file.DurableFiles;
 import io.sluice.common.file.FileTrouble;
+import io.sluice.common.file.StateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,24 +17,20 @@ import org.slf4j.LoggerFactory;
  */
 public record Descent(Path systemDirectory) {
   private static final Logger LOG = LoggerFactory.getLogger(Descent.class);
-  private static final String VERSION = "version=1\n";
 
-  private Path file() {
-    return systemDirectory.resolve("backup-descent");
+  private StateFile file() {
+    return new StateFile(systemDirectory.resolve("backup-descent"));
   }
 
   /** Returns epoch milliseconds, or nothing if the file is missing or damaged. */
   public Optional<Long> read() throws IOException {
-    if (Files.notExists(file())) {
-      return Optional.empty();
-    }
-    return ChecksummedText.open(new String(Files.readAllBytes(file()), UTF_8))
-        .filter(text -> text.startsWith(VERSION))
-        .map(text -> Long.valueOf(text.substring(VERSION.length()).strip()));
+    return file()
+        .readOr(lines -> Optional.of(Long.valueOf(lines.get(0))), Optional.<Long>empty())
+        .flatMap(time -> time);
   }
 
   public void write(long startedAtMs) throws IOException {
-    DurableFiles.replacePrivately(file(), ChecksummedText.seal(VERSION + startedAtMs + "\n"));
+    file().writePrivately(startedAtMs + "\n");
   }
 
   /** A full disk must not stop the backups, but an outdated time would. */
@@ -45,8 +38,8 @@ public record Descent(Path systemDirectory) {
     try {
       write(Math.max(startedAtMs, read().orElse(startedAtMs)));
     } catch (IOException e) {
-      LOG.warn("Cannot write {}: {}", file(), FileTrouble.textOf(e));
-      Files.deleteIfExists(file());
+      LOG.warn("Cannot write {}: {}", file().path(), FileTrouble.textOf(e));
+      Files.deleteIfExists(file().path());
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.sluice.tools.storm.cluster;
 
-import io.sluice.common.file.ChecksummedText;
+import io.sluice.common.file.StateFile;
 import io.sluice.common.net.FreePorts;
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
@@ -117,8 +117,8 @@ public final class Deployment implements AutoCloseable {
    */
   private static void trustClock(LocalNode node) throws IOException {
     Path system = Files.createDirectories(node.home().resolve("data/datanode/system"));
-    String text = "version=1\ntrusted_ms=" + System.currentTimeMillis() + "\n";
-    Files.write(system.resolve("trusted-time"), ChecksummedText.seal(text));
+    new StateFile(system.resolve("trusted-time"))
+        .write("trusted_ms=" + System.currentTimeMillis() + "\n");
   }
 
   /** Returns the directory of this run, which all nodes can read. */

@@ -2,9 +2,7 @@ package io.sluice.datanode.catalog;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.sluice.common.file.ChecksummedText;
-import io.sluice.common.file.DurableFiles;
-import io.sluice.common.file.FileTrouble;
+import io.sluice.common.file.StateFile;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.DatabaseInfo;
 import io.sluice.common.ttl.DatabaseTtl;
@@ -13,7 +11,6 @@ import io.sluice.storage.region.compact.FileExpiry;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,8 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the TTLs of older metadata from deleting files. If an operator accepts the metadata of a
@@ -30,12 +25,11 @@ import org.slf4j.LoggerFactory;
  * until it is changed. Thread-safe.
  */
 public final class RevertedTtls {
-  private static final Logger LOG = LoggerFactory.getLogger(RevertedTtls.class);
-  private static final String VERSION = "version=1\n";
+  private static final String IF_LOST = "A TTL that older metadata brings back is not noticed.";
 
   private static final long ABSENT = -1;
 
-  private final Path file;
+  private final StateFile file;
   private final Supplier<Catalog> catalog;
   private long catalogVersion = -1;
   private boolean compared;
@@ -54,19 +48,15 @@ public final class RevertedTtls {
 
   /** Reads the file. Without it, all TTLs are in force. */
   public RevertedTtls(Path systemDirectory, Supplier<Catalog> catalog) throws IOException {
-    this.file = systemDirectory.resolve("known-ttls");
+    this.file = new StateFile(systemDirectory.resolve("known-ttls"));
     this.catalog = catalog;
-    if (Files.exists(file)) {
-      ChecksummedText.open(new String(Files.readAllBytes(file), UTF_8))
-          .filter(text -> text.startsWith(VERSION))
-          .ifPresent(text -> parse(text.lines().toList()));
-    }
+    parse(file.readOr(lines -> lines, List.<String>of()).orElse(List.of()));
   }
 
   private void parse(List<String> lines) {
-    catalogVersion = Long.parseLong(lines.get(1));
+    catalogVersion = lines.isEmpty() ? -1 : Long.parseLong(lines.get(0));
     lines.stream()
-        .skip(2)
+        .skip(1)
         .map(line -> line.split(" ", -1))
         .forEach(
             fields ->
@@ -142,7 +132,7 @@ public final class RevertedTtls {
   }
 
   private void write() {
-    var text = new StringBuilder(VERSION + catalogVersion + "\n");
+    var text = new StringBuilder(catalogVersion + "\n");
     known.forEach(
         (database, ttls) ->
             ttls.forEach(
@@ -154,10 +144,6 @@ public final class RevertedTtls {
                                 URLEncoder.encode(path, UTF_8),
                                 ttl.ms,
                                 ttl.reverted))));
-    try {
-      DurableFiles.replace(file, ChecksummedText.seal(text.toString()));
-    } catch (IOException e) {
-      LOG.warn("Cannot write {}: {}", file, FileTrouble.textOf(e));
-    }
+    file.writeHint(text, IF_LOST);
   }
 }

@@ -1,13 +1,10 @@
 package io.sluice.datanode.provision;
 
-import io.sluice.common.file.ChecksummedText;
-import io.sluice.common.file.DurableFiles;
+import io.sluice.common.file.StateFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * How far the script has run; see {@code docs/formats/provisioning.md}.
@@ -16,10 +13,6 @@ import java.util.regex.Pattern;
  * @param checksum of the source text of these statements
  */
 record ProvisioningProgress(State state, int executed, long checksum) {
-  private static final Pattern FORMAT =
-      Pattern.compile(
-          "version=1\nstate=(RUNNING|FAILED|COMPLETE)\nexecuted=(\\d{1,9})\nchecksum=(\\d{1,10})\n");
-
   /** What is known about the statement after the executed ones. */
   enum State {
     /** It may or may not have taken effect. */
@@ -32,27 +25,21 @@ record ProvisioningProgress(State state, int executed, long checksum) {
 
   /** Returns empty if the script has never been started. */
   static Optional<ProvisioningProgress> read(Path file) throws IOException {
-    if (!Files.exists(file)) {
-      return Optional.empty();
-    }
-    Matcher fields = FORMAT.matcher(ChecksummedText.open(Files.readString(file)).orElse(""));
-    if (!fields.matches()) {
-      throw new IOException(
-          file
-              + " is corrupt or was written by a later version. If this node is already"
-              + " provisioned, remove dn_provisioning_script from its configuration.");
-    }
-    return Optional.of(
-        new ProvisioningProgress(
-            State.valueOf(fields.group(1)),
-            Integer.parseInt(fields.group(2)),
-            Long.parseLong(fields.group(3))));
+    return new StateFile(file)
+        .read(
+            lines -> {
+              Map<String, String> fields = StateFile.fields(lines);
+              return new ProvisioningProgress(
+                  State.valueOf(fields.get("state")),
+                  Integer.parseInt(fields.get("executed")),
+                  Long.parseLong(fields.get("checksum")));
+            },
+            "If this node is already provisioned, remove dn_provisioning_script from its configuration.");
   }
 
   /** Replaces the file atomically and durably. */
   void write(Path file) throws IOException {
-    String body =
-        "version=1\nstate=" + state + "\nexecuted=" + executed + "\nchecksum=" + checksum + "\n";
-    DurableFiles.replace(file, ChecksummedText.seal(body));
+    new StateFile(file)
+        .write("state=" + state + "\nexecuted=" + executed + "\nchecksum=" + checksum + "\n");
   }
 }

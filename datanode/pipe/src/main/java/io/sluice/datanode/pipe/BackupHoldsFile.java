@@ -1,47 +1,36 @@
 package io.sluice.datanode.pipe;
 
-import io.sluice.common.file.ChecksummedText;
-import io.sluice.common.file.DurableFiles;
-import io.sluice.common.file.FileTrouble;
+import io.sluice.common.file.StateFile;
 import io.sluice.common.sync.BackupRounds;
 import io.sluice.sync.sender.core.BackupHold;
 import io.sluice.sync.sender.core.FormerDeliveries;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Stores the {@link BackupHold} of each pipe. If the file is lost, the pipes only keep their files
  * for longer.
  */
 record BackupHoldsFile(Path file) {
-  private static final Logger LOG = LoggerFactory.getLogger("sync.sender");
-  private static final String VERSION = "version=2\n";
+  private static final String IF_LOST = "After a restart, the pipes keep their files for longer.";
 
-  /** It has no former deliveries. */
-  private static final String VERSION_1 = "version=1\n";
+  /** Version 1 has no former deliveries. */
+  private static final int VERSION = 2;
 
   Map<Long, BackupHold> read() {
+    return new StateFile(file, VERSION)
+        .readHint(BackupHoldsFile::parseAll, IF_LOST)
+        .orElseGet(HashMap::new);
+  }
+
+  private static Map<Long, BackupHold> parseAll(List<String> lines) {
     Map<Long, BackupHold> holds = new HashMap<>();
-    try {
-      if (Files.exists(file)) {
-        ChecksummedText.open(Files.readString(file))
-            .filter(text -> text.startsWith(VERSION) || text.startsWith(VERSION_1))
-            .orElseThrow(() -> new IOException("it is corrupt or has an unknown version"))
-            .lines()
-            .skip(1)
-            .forEach(
-                line -> holds.put(Long.valueOf(line.substring(0, line.indexOf(' '))), parse(line)));
-      }
-    } catch (IOException e) {
-      LOG.warn("{} is ignored: {}", file, FileTrouble.textOf(e));
-    }
+    lines.forEach(
+        line -> holds.put(Long.valueOf(line.substring(0, line.indexOf(' '))), parse(line)));
     return holds;
   }
 
@@ -85,7 +74,7 @@ record BackupHoldsFile(Path file) {
   }
 
   void write(Map<Long, BackupHold> holds) {
-    var text = new StringBuilder(VERSION);
+    var text = new StringBuilder();
     holds.forEach(
         (pipe, hold) -> {
           BackupRounds rounds = hold.rounds();
@@ -107,10 +96,6 @@ record BackupHoldsFile(Path file) {
           hold.former().ifPresent(former -> append(text, former));
           text.append('\n');
         });
-    try {
-      DurableFiles.replace(file, ChecksummedText.seal(text.toString()));
-    } catch (IOException e) {
-      LOG.warn("Cannot write {}: {}", file, FileTrouble.textOf(e));
-    }
+    new StateFile(file, VERSION).writeHint(text, IF_LOST);
   }
 }

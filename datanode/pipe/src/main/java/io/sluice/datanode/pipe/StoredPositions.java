@@ -1,15 +1,12 @@
 package io.sluice.datanode.pipe;
 
 import io.sluice.common.continuous.LogPosition;
-import io.sluice.common.file.ChecksummedText;
-import io.sluice.common.file.DurableFiles;
-import io.sluice.common.file.FileTrouble;
+import io.sluice.common.file.StateFile;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.sync.sender.config.PipeSpec;
 import io.sluice.sync.sender.report.Shipped;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -28,10 +25,9 @@ import org.slf4j.LoggerFactory;
  */
 final class StoredPositions {
   private static final Logger LOG = LoggerFactory.getLogger("sync.sender");
-  private static final String VERSION = "version=1\n";
   private static final String NO_RECEIVER = "-";
 
-  private final Path file;
+  private final StateFile file;
   private final Map<Key, Position> positions = new HashMap<>();
   private Map<Key, Position> saved;
   private boolean due;
@@ -44,31 +40,26 @@ final class StoredPositions {
   private record Key(UUID pipe, UUID region) {}
 
   StoredPositions(Path file) {
-    this.file = file;
-    try {
-      if (Files.exists(file)) {
-        ChecksummedText.open(Files.readString(file))
-            .filter(text -> text.startsWith(VERSION))
-            .orElseThrow(() -> new IOException("it is corrupt or has an unknown version"))
-            .lines()
-            .skip(1)
-            .forEach(this::parse);
-      }
-    } catch (IOException e) {
-      LOG.warn("{} is ignored: {}", file, FileTrouble.textOf(e));
-    }
+    this.file = new StateFile(file);
+    this.file
+        .readHint(StoredPositions::parse, "No file is freed until the receivers have answered.")
+        .ifPresent(positions::putAll);
     saved = Map.copyOf(positions);
   }
 
-  private void parse(String line) {
-    String[] fields = line.split(" ", -1);
-    positions.put(
-        new Key(UUID.fromString(fields[0]), UUID.fromString(fields[1])),
-        new Position(
-            new LogPosition(Long.parseLong(fields[2]), Long.parseLong(fields[3])),
-            Optional.of(fields[4])
-                .filter(text -> !text.equals(NO_RECEIVER))
-                .map(UUID::fromString)));
+  private static Map<Key, Position> parse(List<String> lines) {
+    Map<Key, Position> positions = new HashMap<>();
+    for (String line : lines) {
+      String[] fields = line.split(" ", -1);
+      positions.put(
+          new Key(UUID.fromString(fields[0]), UUID.fromString(fields[1])),
+          new Position(
+              new LogPosition(Long.parseLong(fields[2]), Long.parseLong(fields[3])),
+              Optional.of(fields[4])
+                  .filter(text -> !text.equals(NO_RECEIVER))
+                  .map(UUID::fromString)));
+    }
+    return positions;
   }
 
   /** A position is valid only for the same pipe and the same destination. */
@@ -127,7 +118,7 @@ final class StoredPositions {
     if (!due) {
       return;
     }
-    var text = new StringBuilder(VERSION);
+    var text = new StringBuilder();
     positions.forEach(
         (key, position) ->
             text.append(
@@ -139,11 +130,11 @@ final class StoredPositions {
                         position.at.epoch(),
                         position.receiver.map(UUID::toString).orElse(NO_RECEIVER))));
     try {
-      DurableFiles.replace(file, ChecksummedText.seal(text.toString()));
+      file.write(text);
       saved = Map.copyOf(positions);
       due = false;
     } catch (IOException e) {
-      LOG.debug("Cannot write {}. The next check tries again.", file, e);
+      LOG.debug("Cannot write {}. The next check tries again.", file.path(), e);
     }
   }
 }

@@ -2,15 +2,15 @@ package io.sluice.datanode.join;
 
 import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
-import io.sluice.common.file.ChecksummedText;
-import io.sluice.common.file.DurableFiles;
+import io.sluice.common.file.StateFile;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -74,8 +74,7 @@ record RequestFile(Path request, Path result) {
             "password_set",
             String.valueOf(answer.passwordSet())));
     if (answer.state() != State.WAITING && pending().equals(Optional.of(asked))) {
-      Files.deleteIfExists(request);
-      DurableFiles.syncFolder(request.getParent());
+      StateFile.unversioned(request).delete();
     }
   }
 
@@ -96,25 +95,26 @@ record RequestFile(Path request, Path result) {
     properties.put("version", "1");
     var text = new StringWriter();
     properties.store(text, null);
-    DurableFiles.replacePrivately(file, ChecksummedText.seal(text.toString()));
+    StateFile.unversioned(file).writePrivately(text.toString());
   }
 
   private static Optional<Map<String, String>> read(Path file) throws IOException {
+    return StateFile.unversioned(file)
+        .read(RequestFile::parse, "Delete it, and repeat the command.");
+  }
+
+  /** The version is a property here, and can be on any line. */
+  private static Map<String, String> parse(List<String> lines) {
     var properties = new Properties();
     try {
-      if (!Files.exists(file)) {
-        return Optional.empty();
-      }
-      properties.load(new StringReader(ChecksummedText.open(Files.readString(file)).orElse("")));
-    } catch (NoSuchFileException e) {
-      return Optional.empty();
+      properties.load(new StringReader(String.join("\n", lines)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
     if (!"1".equals(properties.getProperty("version"))) {
-      throw new IOException(
-          file + " is corrupt or has an unknown version. Delete it, and repeat the command.");
+      throw new IllegalArgumentException("unknown version");
     }
-    return Optional.of(
-        properties.stringPropertyNames().stream()
-            .collect(Collectors.toMap(key -> key, properties::getProperty)));
+    return properties.stringPropertyNames().stream()
+        .collect(Collectors.toMap(key -> key, properties::getProperty));
   }
 }

@@ -1,9 +1,7 @@
 package io.sluice.storage.region.store;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.sluice.common.file.ChecksummedText;
 import io.sluice.common.file.DurableFiles;
+import io.sluice.common.file.StateFile;
 import io.sluice.common.ttl.ExpiredPoints;
 import io.sluice.storage.region.DurableImage;
 import io.sluice.storage.region.SealedFile;
@@ -31,8 +29,8 @@ final class ExpiryMark {
   }
 
   private record Mark(ExpiredPoints points, long lastIndex) {
-    static Mark parse(String text) {
-      long[] numbers = text.lines().mapToLong(Long::parseLong).toArray();
+    static Mark parse(List<String> lines) {
+      long[] numbers = lines.stream().mapToLong(Long::parseLong).toArray();
       Map<Integer, Long> byDevice = new HashMap<>();
       for (int i = 3; i < numbers.length; i += 2) {
         byDevice.put((int) numbers[i], numbers[i + 1]);
@@ -66,13 +64,10 @@ final class ExpiryMark {
   }
 
   private Mark read() throws IOException {
-    if (!Files.exists(file)) {
-      return new Mark(ExpiredPoints.NONE, 0);
-    }
     // Without a readable mark, any point may have been removed.
-    return ChecksummedText.open(new String(Files.readAllBytes(file), UTF_8))
-        .map(Mark::parse)
-        .orElse(new Mark(ExpiredPoints.before(Long.MAX_VALUE), 0));
+    return StateFile.unversioned(file)
+        .readOr(Mark::parse, new Mark(ExpiredPoints.before(Long.MAX_VALUE), 0))
+        .orElse(new Mark(ExpiredPoints.NONE, 0));
   }
 
   /** Raises the mark durably above the expired points of these files, before they are removed. */
@@ -90,7 +85,7 @@ final class ExpiryMark {
 
   private void raiseTo(Mark mark) throws IOException {
     if (!mark.equals(read())) {
-      DurableFiles.replace(file, ChecksummedText.seal(mark.text()));
+      StateFile.unversioned(file).write(mark.text());
     }
   }
 

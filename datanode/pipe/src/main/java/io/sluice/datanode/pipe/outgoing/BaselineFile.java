@@ -1,7 +1,7 @@
 package io.sluice.datanode.pipe.outgoing;
 
-import io.sluice.common.file.ChecksummedText;
 import io.sluice.common.file.DurableFiles;
+import io.sluice.common.file.StateFile;
 import io.sluice.storage.region.Baseline;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,27 +14,22 @@ import java.util.UUID;
 
 /** Reads and writes the baselines of one pipe; see {@code docs/formats/pipe-table.md}. */
 final class BaselineFile {
-  private static final String VERSION_LINE = "version=1";
   private static final int FIELDS = 6;
 
   private BaselineFile() {}
 
-  /**
-   * Returns the baselines by region.
-   *
-   * @throws IOException if the file is corrupt or has an unknown version
-   */
-  static Map<UUID, Baseline> read(Path file) throws IOException {
-    List<String> lines =
-        ChecksummedText.open(Files.readString(file))
-            .orElseThrow(() -> new IOException("the checksum does not match"))
-            .lines()
-            .toList();
-    if (lines.isEmpty() || !lines.get(0).equals(VERSION_LINE)) {
-      throw new IOException("the first line is not " + VERSION_LINE);
-    }
+  /** Returns the baselines by region. A missing or damaged file has none. */
+  static Map<UUID, Baseline> read(Path file) {
+    return new StateFile(file)
+        .readHint(
+            BaselineFile::parse,
+            "The pipe treats all stored data as new and also sends expired points.")
+        .orElse(Map.of());
+  }
+
+  private static Map<UUID, Baseline> parse(List<String> lines) {
     Map<UUID, Baseline> baselines = new HashMap<>();
-    for (String line : lines.subList(1, lines.size())) {
+    for (String line : lines) {
       String[] fields = line.split(" ", FIELDS);
       baselines.put(
           UUID.fromString(fields[0]),
@@ -50,7 +45,7 @@ final class BaselineFile {
 
   /** Replaces the file atomically and durably. */
   static void write(Path file, Map<UUID, Baseline> baselines) throws IOException {
-    StringBuilder body = new StringBuilder(VERSION_LINE).append('\n');
+    StringBuilder body = new StringBuilder();
     baselines.forEach(
         (region, baseline) ->
             body.append(
@@ -65,6 +60,6 @@ final class BaselineFile {
                     baseline.late())));
     Path directory = Files.createDirectories(file.toAbsolutePath().getParent());
     DurableFiles.syncFolder(directory.getParent());
-    DurableFiles.replace(file, ChecksummedText.seal(body.toString()));
+    new StateFile(file).write(body);
   }
 }

@@ -175,21 +175,7 @@ public final class PipeBaselines {
   }
 
   private Map<UUID, Baseline> baselines(long pipeNumber) {
-    return byPipe.computeIfAbsent(pipeNumber, this::read);
-  }
-
-  private Map<UUID, Baseline> read(long pipeNumber) {
-    Path file = file(pipeNumber);
-    try {
-      return Files.exists(file) ? BaselineFile.read(file) : Map.of();
-    } catch (IOException e) {
-      LOG.warn(
-          "Cannot read {}: {}. The pipe treats all stored data as new and also sends expired"
-              + " points.",
-          file,
-          e.getMessage());
-      return Map.of();
-    }
+    return byPipe.computeIfAbsent(pipeNumber, number -> BaselineFile.read(file(number)));
   }
 
   private Path file(long pipeNumber) {

@@ -1,11 +1,10 @@
 package io.sluice.datanode.replication.group;
 
-import io.sluice.common.file.ChecksummedText;
-import io.sluice.common.file.DurableFiles;
+import io.sluice.common.file.StateFile;
 import io.sluice.storage.region.RegionRefusedException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -16,21 +15,22 @@ import java.util.UUID;
  * region directory that was replaced by an older copy. Thread-safe.
  */
 final class FlushedIndexes {
-  private final Path file;
+  private final StateFile file;
   private Map<UUID, Long> written;
 
   FlushedIndexes(Path file) throws IOException {
-    this.file = file;
-    this.written = Files.exists(file) ? read(file) : Map.of();
+    this.file = StateFile.unversioned(file);
+    try {
+      this.written =
+          this.file.read(FlushedIndexes::parse, "Delete it and restart.").orElse(Map.of());
+    } catch (StateFile.DamagedException e) {
+      throw new RegionRefusedException(e.getMessage());
+    }
   }
 
-  private static Map<UUID, Long> read(Path file) throws IOException {
-    String body =
-        ChecksummedText.open(Files.readString(file))
-            .orElseThrow(
-                () -> new RegionRefusedException(file + " is corrupt. Delete it and restart."));
+  private static Map<UUID, Long> parse(List<String> lines) {
     Map<UUID, Long> indexes = new TreeMap<>();
-    for (String line : body.lines().toList()) {
+    for (String line : lines) {
       int space = line.indexOf(' ');
       indexes.put(
           UUID.fromString(line.substring(0, space)), Long.valueOf(line.substring(space + 1)));
@@ -49,7 +49,7 @@ final class FlushedIndexes {
     if (!sorted.equals(written)) {
       StringBuilder body = new StringBuilder();
       sorted.forEach((region, index) -> body.append(region).append(' ').append(index).append('\n'));
-      DurableFiles.replace(file, ChecksummedText.seal(body.toString()));
+      file.write(body);
       written = sorted;
     }
   }

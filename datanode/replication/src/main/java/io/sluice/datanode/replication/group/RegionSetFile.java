@@ -1,12 +1,11 @@
 package io.sluice.datanode.replication.group;
 
-import io.sluice.common.file.ChecksummedText;
-import io.sluice.common.file.DurableFiles;
+import io.sluice.common.file.StateFile;
 import io.sluice.storage.region.RegionRefusedException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -14,22 +13,24 @@ import java.util.stream.Collectors;
 
 /** A set of regions in a checksummed text file. Thread-safe. */
 final class RegionSetFile {
-  private final Path file;
+  private final StateFile file;
   private Set<UUID> written;
 
   /**
    * @throws IOException when the file is not what was written
    */
   RegionSetFile(Path file) throws IOException {
-    this.file = file;
-    this.written = Files.exists(file) ? read(file) : Set.of();
+    this.file = StateFile.unversioned(file);
+    try {
+      this.written =
+          this.file.read(RegionSetFile::parse, "This replica cannot be opened.").orElse(Set.of());
+    } catch (StateFile.DamagedException e) {
+      throw new RegionRefusedException(e.getMessage());
+    }
   }
 
-  private static Set<UUID> read(Path file) throws IOException {
-    String body =
-        ChecksummedText.open(Files.readString(file))
-            .orElseThrow(() -> new RegionRefusedException(file + " is corrupt"));
-    return body.lines().map(UUID::fromString).collect(Collectors.toCollection(TreeSet::new));
+  private static Set<UUID> parse(List<String> lines) {
+    return lines.stream().map(UUID::fromString).collect(Collectors.toCollection(TreeSet::new));
   }
 
   /** As last written. */
@@ -41,8 +42,7 @@ final class RegionSetFile {
   synchronized void write(Collection<UUID> regions) throws IOException {
     Set<UUID> now = new TreeSet<>(regions);
     if (!now.equals(written)) {
-      String body = now.stream().map(id -> id + "\n").collect(Collectors.joining());
-      DurableFiles.replace(file, ChecksummedText.seal(body));
+      file.write(now.stream().map(id -> id + "\n").collect(Collectors.joining()));
       written = now;
     }
   }
