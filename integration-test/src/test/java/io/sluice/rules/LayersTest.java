@@ -28,6 +28,7 @@ import io.sluice.common.sync.frame.Refusal;
 import io.sluice.common.thread.DaemonThreads;
 import io.sluice.common.time.ImplausibleTimes;
 import io.sluice.common.time.LocalReading;
+import io.sluice.common.time.RetryDelay;
 import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
@@ -349,6 +350,7 @@ class LayersTest {
                 .and(
                     not(
                         belongToAnyOf(
+                            RetryDelay.class,
                             TimeRange.class,
                             TimeSet.class,
                             TimePrecision.class,
@@ -389,6 +391,7 @@ class LayersTest {
                         Frame.class,
                         HostPort.class,
                         Refusal.class,
+                        RetryDelay.class,
                         Opening.class,
                         LoadOutcome.class,
                         SyncReceiverOptions.class,

@@ -1,30 +1,30 @@
 package io.sluice.common.thread;
 
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.RetryDelay;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * The deadline and the pauses of one operation that polls or retries. The pauses double from a
- * quarter of their limit, so a short outage costs little time and a long one little work. Used by
- * one thread.
+ * The deadline and the pauses of one operation that polls or retries. The pauses are a {@link
+ * RetryDelay} that begins at a quarter of its limit. Used by one thread.
  */
 public final class Backoff {
   private static final int FIRST_PAUSE_DIVISOR = 4;
 
   private final MonotonicClock clock;
   private final long timeoutMs;
-  private final long pauseMsMax;
+  private final RetryDelay pauses;
   private long startedAtMs;
   private long pauseMs;
 
   private Backoff(MonotonicClock clock, long timeoutMs, long pauseMsMax) {
     this.clock = clock;
     this.timeoutMs = timeoutMs;
-    this.pauseMsMax = pauseMsMax;
+    this.pauses = new RetryDelay(Math.max(1, pauseMsMax / FIRST_PAUSE_DIVISOR), pauseMsMax);
     this.startedAtMs = clock.nowMs();
-    this.pauseMs = Math.max(1, pauseMsMax / FIRST_PAUSE_DIVISOR);
+    this.pauseMs = pauses.firstMs();
   }
 
   /** Starts an operation that ends {@code timeoutMs} from now. */
@@ -59,7 +59,7 @@ public final class Backoff {
   /** Sleeps until the next attempt, but not beyond the deadline. */
   public void pause() throws InterruptedException {
     TimeUnit.MILLISECONDS.sleep(Math.min(pauseMs, leftMs()));
-    pauseMs = Math.min(pauseMsMax, 2 * pauseMs);
+    pauseMs = pauses.following(pauseMs);
   }
 
   /** Like {@link #pause()}. An interrupt stays set and is thrown as the given exception. */

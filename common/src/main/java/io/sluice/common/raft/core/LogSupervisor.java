@@ -1,5 +1,7 @@
 package io.sluice.common.raft.core;
 
+import io.sluice.common.time.RetryDelay;
+
 /**
  * Keeps one replica of a Raft log in service (ADR 71). It judges by the outcome and knows no
  * causes:
@@ -14,10 +16,8 @@ package io.sluice.common.raft.core;
  * thread-safe.
  */
 public final class LogSupervisor {
-  /** Also lets the entries fail that were on their way to a log when it broke. */
-  private static final long REOPEN_PAUSE_MS_MIN = 500;
-
-  private static final long REOPEN_PAUSE_MS_MAX = 4_000;
+  /** The first pause also lets the entries fail that were on their way to the broken log. */
+  private static final RetryDelay REOPEN = new RetryDelay(500, 4_000);
 
   /** A log that has run this long starts again with the shortest pause. */
   private static final long RECOVERED_MS = 20_000;
@@ -34,7 +34,7 @@ public final class LogSupervisor {
   private RaftStatus last = RaftStatus.CLOSED;
   private long observedAtMs = Long.MIN_VALUE;
   private boolean acting;
-  private long reopenPauseMs = REOPEN_PAUSE_MS_MIN;
+  private long reopenPauseMs = REOPEN.firstMs();
 
   // For how long each condition has held.
   private long closedMs;
@@ -76,10 +76,10 @@ public final class LogSupervisor {
     measure(status, impaired, passedMs);
     last = status;
     if (runningMs >= RECOVERED_MS) {
-      reopenPauseMs = REOPEN_PAUSE_MS_MIN;
+      reopenPauseMs = REOPEN.firstMs();
     }
     if (closedMs >= reopenPauseMs || withoutElectionMs >= idleElectionMs) {
-      reopenPauseMs = Math.min(2 * reopenPauseMs, REOPEN_PAUSE_MS_MAX);
+      reopenPauseMs = REOPEN.following(reopenPauseMs);
       closedMs = 0;
       withoutElectionMs = 0;
       acting = true;

@@ -1,5 +1,6 @@
 package io.sluice.confignode.core.backup;
 
+import io.sluice.common.time.RetryDelay;
 import io.sluice.confignode.core.metadata.BackupsImage;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import java.nio.charset.StandardCharsets;
@@ -14,8 +15,7 @@ public final class BackupSchedule {
   /** The joins of many edges share a backup. */
   static final long ACCESS_PAUSE_MS = 10_000;
 
-  static final long RETRY_MS_FIRST = 2_000;
-  static final long RETRY_MS_MAX = 60_000;
+  static final RetryDelay RETRY = new RetryDelay(2_000, 60_000);
   private static final long GRACE_MS = 600_000;
 
   private boolean requested;
@@ -63,7 +63,7 @@ public final class BackupSchedule {
   }
 
   public synchronized void failed(long nowMs) {
-    retryMs = Math.min(RETRY_MS_MAX, Math.max(RETRY_MS_FIRST, 2 * retryMs));
+    retryMs = RETRY.following(retryMs);
     pausedUntilMs = nowMs + retryMs;
   }
 

@@ -7,6 +7,7 @@ import io.sluice.common.device.KnownDevices;
 import io.sluice.common.device.ListedDevice;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.PathPrefix;
+import io.sluice.common.time.RetryDelay;
 import io.sluice.confignode.core.metadata.ProblemMemo;
 import io.sluice.confignode.core.metadata.ProblemMemo.Devices.Node;
 import java.nio.ByteBuffer;
@@ -233,7 +234,9 @@ public final class DeviceRoster {
     }
     // A repeated list keeps its serial, because the previous one may still be under way.
     reporter.serial = reporter.retryMs == 0 ? serials.getAsLong() : reporter.serial;
-    reporter.retryMs = Math.max(contact.timeoutMs(), Math.min(RETRY_MS_MAX, 2 * reporter.retryMs));
+    reporter.retryMs =
+        new RetryDelay(contact.timeoutMs(), Math.max(contact.timeoutMs(), RETRY_MS_MAX))
+            .following(reporter.retryMs);
     reporter.listedMs = heardMs;
     listeningSinceMs = restarted ? heardMs : listeningSinceMs;
     memo = null;

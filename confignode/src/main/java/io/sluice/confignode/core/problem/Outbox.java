@@ -1,6 +1,7 @@
 package io.sluice.confignode.core.problem;
 
 import io.sluice.common.problem.WebhookFormat;
+import io.sluice.common.time.RetryDelay;
 import io.sluice.confignode.core.metadata.Problem;
 import io.sluice.confignode.core.metadata.ProblemMemo.Notice;
 import io.sluice.confignode.core.metadata.Webhook;
@@ -20,8 +21,7 @@ public final class Outbox {
   /** Alertmanager forgets its alerts when it restarts. */
   private static final long REFRESH_MS = 60_000;
 
-  private static final long RETRY_MS_FIRST = 2_000;
-  private static final long RETRY_MS_MAX = 60_000;
+  private static final RetryDelay RETRY = new RetryDelay(2_000, 60_000);
 
   /** Changes that keep coming delay a message by at most this many intervals. */
   private static final int INTERVALS_MAX = 4;
@@ -37,7 +37,7 @@ public final class Outbox {
   private long lastChangeAtMs;
   private long repeatAtMs;
   private long retryAtMs;
-  private long retryMs = RETRY_MS_FIRST;
+  private long retryMs = RETRY.firstMs();
   private boolean sending;
 
   /** Continues with the webhook's own notices among those that the previous leader has stored. */
@@ -128,7 +128,7 @@ public final class Outbox {
   /** Records a delivery. Its problems may have ended or returned in the meantime. */
   public void delivered(List<Notice> sent, long nowMs) {
     sending = false;
-    retryMs = RETRY_MS_FIRST;
+    retryMs = RETRY.firstMs();
     repeatAtMs =
         nowMs + (webhook.format() == WebhookFormat.PING ? webhook.intervalMs() : REFRESH_MS);
     for (Notice notice : sent) {
@@ -147,7 +147,7 @@ public final class Outbox {
   public void failed(long nowMs) {
     sending = false;
     retryAtMs = nowMs + retryMs;
-    retryMs = Math.min(RETRY_MS_MAX, 2 * retryMs);
+    retryMs = RETRY.following(retryMs);
   }
 
   /** Returns the number of problems whose beginning or end is not delivered. */

@@ -56,8 +56,8 @@ class BackupScheduleTest {
     backups = new BackupCommand.Begin(false).apply(backups, 0);
     assertThat(isDue(ACCESS, 0)).isTrue();
     IntStream.range(0, 100).forEach(attempt -> schedule.failed(0));
-    assertThat(isDue(ACCESS, BackupSchedule.RETRY_MS_MAX - 1)).isFalse();
-    assertThat(isDue(ACCESS, BackupSchedule.RETRY_MS_MAX)).isTrue();
+    assertThat(isDue(ACCESS, BackupSchedule.RETRY.maxMs() - 1)).isFalse();
+    assertThat(isDue(ACCESS, BackupSchedule.RETRY.maxMs())).isTrue();
     assertThat(new BackupCommand.Begin(false).apply(backups, 0).begun()).isEqualTo(2);
     assertThat(new BackupCommand.Begin(true).apply(backups, 0).begun()).isEqualTo(3);
   }

@@ -1,6 +1,7 @@
 package io.sluice.datanode.access;
 
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.RetryDelay;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -13,8 +14,7 @@ final class LoginRateLimiter {
   /** Wrong passwords in a row that do not cause a delay yet. */
   static final int FREE_FAILURES = 3;
 
-  static final long WAIT_MS_FIRST = 1_000;
-  static final long WAIT_MS_MAX = 60_000;
+  static final RetryDelay WAIT = new RetryDelay(1_000, 60_000);
 
   /** Limit of remembered pairs of user and address; the least recent failures are forgotten. */
   static final int PAIRS_MAX = 10_000;
@@ -52,10 +52,6 @@ final class LoginRateLimiter {
   }
 
   private static long penaltyMs(int inARow) {
-    int costly = inARow - FREE_FAILURES;
-    if (costly <= 0) {
-      return 0;
-    }
-    return Math.min(WAIT_MS_MAX, WAIT_MS_FIRST << Math.min(costly - 1, 10));
+    return WAIT.afterFailures(inARow - FREE_FAILURES);
   }
 }

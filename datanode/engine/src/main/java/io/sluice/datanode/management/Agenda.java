@@ -6,6 +6,7 @@ import io.sluice.common.sync.manage.AnswerTable;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.Outcome;
 import io.sluice.common.sync.manage.Outcomes;
+import io.sluice.common.time.RetryDelay;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,10 +16,8 @@ import java.util.stream.Stream;
 
 /** Decides which of a pipe's directives to carry out next. Reads no clock. Not thread-safe. */
 final class Agenda {
-  static final long RETRY_MS_FIRST = 5_000;
-
   /** An attempt to reach a new address costs a TLS handshake on a link that may be metered. */
-  static final long RETRY_MS_MAX = 600_000;
+  static final RetryDelay RETRY = new RetryDelay(5_000, 600_000);
 
   static final int REQUEST_ATTEMPTS_MAX = 5;
 
@@ -107,7 +106,7 @@ final class Agenda {
    */
   void failed(Directive directive, String cause, boolean linkLost, long nowMs) {
     int failures = retries.containsKey(directive) ? retries.get(directive).failures() + 1 : 1;
-    long delayMs = Math.min(RETRY_MS_FIRST << Math.min(failures - 1, 10), RETRY_MS_MAX);
+    long delayMs = RETRY.afterFailures(failures);
     retries.put(directive, new Retry(failures, nowMs + delayMs));
     boolean continues =
         directive instanceof Directive.Request && linkLost && failures < REQUEST_ATTEMPTS_MAX;

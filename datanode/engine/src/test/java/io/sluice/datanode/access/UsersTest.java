@@ -152,10 +152,10 @@ class UsersTest {
     assertThat(refusal("ann", "x"))
         .hasMessage("too many wrong passwords for this user from 10.0.0.7: try again in 1 s");
     assertThatCode(() -> users.login("ann", "x", "10.0.0.8")).doesNotThrowAnyException();
-    nowMs.addAndGet(LoginRateLimiter.WAIT_MS_FIRST);
+    nowMs.addAndGet(LoginRateLimiter.WAIT.firstMs());
     assertThat(refusal("ann", "guess")).hasMessage("Wrong user name or password");
     assertThat(refusal("ann", "x")).hasMessageEndingWith("try again in 2 s");
-    nowMs.addAndGet(2 * LoginRateLimiter.WAIT_MS_FIRST);
+    nowMs.addAndGet(2 * LoginRateLimiter.WAIT.firstMs());
     assertThat(refusal("ann", "x")).isNull();
     assertThat(refusal("ann", "guess")).hasMessage("Wrong user name or password");
   }

@@ -75,28 +75,28 @@ class AgendaTest {
   void aFailedSettingIsRetriedWithGrowingPausesUntilItIsWithdrawn() {
     agenda.replace(CLOUD, List.of(HOST, VERIFY));
     agenda.failed(HOST, "no answer", false, 0);
-    assertThat(agenda.nextSettings(Agenda.RETRY_MS_FIRST - 1)).isEmpty();
+    assertThat(agenda.nextSettings(Agenda.RETRY.firstMs() - 1)).isEmpty();
     assertThat(agenda.nextRequest(0)).contains(VERIFY);
-    assertThat(agenda.nextSettings(Agenda.RETRY_MS_FIRST)).containsExactly(HOST);
+    assertThat(agenda.nextSettings(Agenda.RETRY.firstMs())).containsExactly(HOST);
     for (int failure = 0; failure < 100; failure++) {
       agenda.failed(HOST, "no answer", false, 0);
     }
-    assertThat(agenda.nextSettings(Agenda.RETRY_MS_MAX - 1)).isEmpty();
-    assertThat(agenda.nextSettings(Agenda.RETRY_MS_MAX)).containsExactly(HOST);
+    assertThat(agenda.nextSettings(Agenda.RETRY.maxMs() - 1)).isEmpty();
+    assertThat(agenda.nextSettings(Agenda.RETRY.maxMs())).containsExactly(HOST);
     agenda.replace(CLOUD, List.of());
-    assertThat(agenda.nextSettings(Agenda.RETRY_MS_MAX)).isEmpty();
+    assertThat(agenda.nextSettings(Agenda.RETRY.maxMs())).isEmpty();
   }
 
   @Test
   void aRequestIsRetriedOnlyAfterALostLinkAndOnlyAFewTimes() {
     agenda.replace(CLOUD, List.of(VERIFY, request(8)));
     for (int attempt = 0; attempt < Agenda.REQUEST_ATTEMPTS_MAX; attempt++) {
-      assertThat(agenda.nextRequest(Agenda.RETRY_MS_MAX)).contains(VERIFY);
+      assertThat(agenda.nextRequest(Agenda.RETRY.maxMs())).contains(VERIFY);
       agenda.failed(VERIFY, "lost", true, 0);
     }
-    assertThat(agenda.nextRequest(Agenda.RETRY_MS_MAX)).contains(request(8));
+    assertThat(agenda.nextRequest(Agenda.RETRY.maxMs())).contains(request(8));
     agenda.failed(request(8), "stopped", false, 0);
-    assertThat(agenda.nextRequest(Agenda.RETRY_MS_MAX)).isEmpty();
+    assertThat(agenda.nextRequest(Agenda.RETRY.maxMs())).isEmpty();
   }
 
   @Test

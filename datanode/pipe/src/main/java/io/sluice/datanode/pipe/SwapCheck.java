@@ -3,6 +3,7 @@ package io.sluice.datanode.pipe;
 import io.sluice.common.path.PatternSet;
 import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.RetryDelay;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.verify.Receiver;
 import io.sluice.datanode.verify.SwapSearch;
@@ -37,8 +38,7 @@ final class SwapCheck {
   /** Limit of files with findings, since these files are excluded from merges. */
   private static final int FINDINGS_MAX = 16;
 
-  private static final long RECHECK_MS_MIN = 5_000;
-  private static final long RECHECK_MS_MAX = 600_000;
+  private static final RetryDelay RECHECK = new RetryDelay(5_000, 600_000);
 
   private final LocalRegion region;
   private final TsFileTools files;
@@ -51,7 +51,7 @@ final class SwapCheck {
   private volatile long checkedTo;
 
   private long recheckAtMs;
-  private long recheckDelayMs = RECHECK_MS_MIN;
+  private long recheckDelayMs = RECHECK.firstMs();
   private long lastDeliveredResend;
 
   /** The result for a file; {@code swap} is null if the file could not be checked. */
@@ -144,8 +144,7 @@ final class SwapCheck {
     boolean due = resend != lastDeliveredResend || nowMs >= recheckAtMs;
     lastDeliveredResend = resend;
     if (due || findings.isEmpty()) {
-      recheckDelayMs =
-          findings.isEmpty() ? RECHECK_MS_MIN : Math.min(RECHECK_MS_MAX, 2 * recheckDelayMs);
+      recheckDelayMs = findings.isEmpty() ? RECHECK.firstMs() : RECHECK.following(recheckDelayMs);
       recheckAtMs = nowMs + recheckDelayMs;
     }
     return due;

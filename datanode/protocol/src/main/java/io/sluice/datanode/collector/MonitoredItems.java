@@ -1,5 +1,6 @@
 package io.sluice.datanode.collector;
 
+import io.sluice.common.time.RetryDelay;
 import io.sluice.datanode.collector.config.CollectorSettings;
 import io.sluice.datanode.collector.core.Notification;
 import io.sluice.datanode.collector.core.Reading;
@@ -43,8 +44,7 @@ final class MonitoredItems {
 
   private static final long QUEUE_SIZE_MIN = 100;
   static final long SEARCH_INTERVAL_MS = 600_000;
-  private static final long RETRY_MS_FIRST = 2_000;
-  private static final long RETRY_MS_MAX = 60_000;
+  private static final RetryDelay RETRY = new RetryDelay(2_000, 60_000);
 
   private final CollectorContext context;
   private final ServerSession server;
@@ -61,7 +61,7 @@ final class MonitoredItems {
   private long searchedFrom;
 
   private long searchAtMs = Long.MIN_VALUE;
-  private long retryMs = RETRY_MS_FIRST;
+  private long retryMs = RETRY.firstMs();
   private boolean forgetsMissing;
 
   MonitoredItems(
@@ -312,7 +312,7 @@ final class MonitoredItems {
 
   private void planSearch(boolean settled) {
     searchAtMs = context.clock().nowMs() + (settled ? SEARCH_INTERVAL_MS : retryMs);
-    retryMs = settled ? RETRY_MS_FIRST : Math.min(RETRY_MS_MAX, 2 * retryMs);
+    retryMs = settled ? RETRY.firstMs() : RETRY.following(retryMs);
   }
 
   private static Subscription.Memory missing(

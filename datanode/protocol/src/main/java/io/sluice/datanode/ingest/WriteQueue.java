@@ -3,6 +3,7 @@ package io.sluice.datanode.ingest;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.thread.WriteGroup;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.RetryDelay;
 import io.sluice.datanode.write.WriteOutcome;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -26,8 +27,7 @@ public abstract class WriteQueue<M extends WriteQueue.Entry, R extends WriteQueu
   /** The size of a batch, and of the waiting messages at which the source must pause. */
   private static final int BATCH_BYTES = 32 << 10;
 
-  private static final long RETRY_MS_FIRST = 100;
-  private static final long RETRY_MS_MAX = 2_000;
+  private static final RetryDelay RETRY = new RetryDelay(100, 2_000);
 
   private final IngestThreads threads;
   private final MonotonicClock clock;
@@ -240,7 +240,7 @@ public abstract class WriteQueue<M extends WriteQueue.Entry, R extends WriteQueu
       resume();
       return;
     }
-    retryMs = Math.min(RETRY_MS_MAX, Math.max(RETRY_MS_FIRST, 2 * retryMs));
+    retryMs = RETRY.following(retryMs);
     threads.loop().schedule(this::resume, retryMs, TimeUnit.MILLISECONDS);
     progressed();
   }

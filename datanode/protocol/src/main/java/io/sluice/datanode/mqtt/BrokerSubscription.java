@@ -16,6 +16,7 @@ import io.sluice.common.net.NetworkBuffers;
 import io.sluice.common.net.RefusalLog;
 import io.sluice.common.node.NodeProblems;
 import io.sluice.common.problem.ProblemCode;
+import io.sluice.common.time.RetryDelay;
 import io.sluice.datanode.mqtt.sparkplug.SparkplugCodec;
 import io.sluice.datanode.mqtt.sparkplug.SparkplugHost;
 import io.sluice.datanode.session.Session;
@@ -34,8 +35,7 @@ import org.slf4j.LoggerFactory;
 @SuppressWarnings("FutureReturnValueIgnored") // Timers and listeners that are never cancelled.
 final class BrokerSubscription {
   private static final Logger LOG = LoggerFactory.getLogger(BrokerSubscription.class);
-  private static final long RECONNECT_MS_FIRST = 500;
-  private static final long RECONNECT_MS_MAX = 10_000;
+  private static final RetryDelay RECONNECT = new RetryDelay(500, 10_000);
 
   private final MqttContext context;
   private final BrokerOptions options;
@@ -49,7 +49,7 @@ final class BrokerSubscription {
   /** Null before the first connection. */
   private Redeliveries.Scope scope;
 
-  private long reconnectMs = RECONNECT_MS_FIRST;
+  private long reconnectMs = RECONNECT.firstMs();
   private volatile boolean subscribed;
 
   /** The index of the protocol version for the next attempt. */
@@ -213,7 +213,7 @@ final class BrokerSubscription {
           ProblemCode.MQTT_BROKER,
           options.url() + " has refused a subscription. Check its access rules.");
     }
-    reconnectMs = RECONNECT_MS_FIRST;
+    reconnectMs = RECONNECT.firstMs();
     logged.forgetAll();
   }
 
@@ -248,7 +248,7 @@ final class BrokerSubscription {
       start();
     } else if (!context.threads().loop().isShuttingDown()) {
       context.threads().loop().schedule(this::start, reconnectMs, TimeUnit.MILLISECONDS);
-      reconnectMs = Math.min(RECONNECT_MS_MAX, 2 * reconnectMs);
+      reconnectMs = RECONNECT.following(reconnectMs);
     }
   }
 }

@@ -2,6 +2,7 @@ package io.sluice.datanode.replication;
 
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.thread.RateLimiter;
+import io.sluice.common.time.RetryDelay;
 import io.sluice.datanode.replication.core.DiskPlan;
 import io.sluice.datanode.replication.group.Damage;
 import io.sluice.datanode.replication.group.ReplicatedLog;
@@ -33,10 +34,8 @@ final class DiskKeeper {
 
   private static final int PASSES_MAX = 8;
 
-  /** An attempt may close the log, so the pause after a failure doubles up to this. */
-  private static final long PAUSE_MS_MAX = 3_600_000;
-
-  private static final long PAUSE_MS_MIN = 5_000;
+  /** An attempt may close the log, so the pause after a failure grows long. */
+  private static final RetryDelay PAUSE = new RetryDelay(5_000, 3_600_000);
 
   private final DataDisks disks;
   private final HostedReplicas replicas;
@@ -163,7 +162,7 @@ final class DiskKeeper {
     }
     lastFailure = text;
     endedAtMs = runtime.clock().nowMs();
-    pauseMs = failure == null ? 0 : Math.min(Math.max(PAUSE_MS_MIN, 2 * pauseMs), PAUSE_MS_MAX);
+    pauseMs = failure == null ? 0 : PAUSE.following(pauseMs);
     moving.set(false);
   }
 

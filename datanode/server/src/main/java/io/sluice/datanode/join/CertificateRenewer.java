@@ -9,6 +9,7 @@ import io.sluice.common.rpc.PipeSinkInfo;
 import io.sluice.common.rpc.PipeStatus;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.RetryDelay;
 import io.sluice.common.tls.TlsIdentity;
 import io.sluice.datanode.authority.Token;
 import io.sluice.datanode.problem.RenewalWatch;
@@ -35,8 +36,7 @@ final class CertificateRenewer {
   static final String RETURN_KIND = "return";
 
   private static final Logger LOG = LoggerFactory.getLogger(CertificateRenewer.class);
-  private static final long RETRY_MS_MAX = TimeUnit.MINUTES.toMillis(5);
-  private static final long FIRST_RETRY_MS = 1_000;
+  private static final RetryDelay RETRY = new RetryDelay(1_000, TimeUnit.MINUTES.toMillis(5));
   private static final long REJECTED_PAUSE_MS = TimeUnit.HOURS.toMillis(1);
 
   private static final long RENEWED_PAUSE_MS = TimeUnit.DAYS.toMillis(1);
@@ -47,7 +47,7 @@ final class CertificateRenewer {
   private final MonotonicClock clock;
   private final RenewalWatch watch;
   private long dueAtMs;
-  private long retryMs = FIRST_RETRY_MS;
+  private long retryMs = RETRY.firstMs();
   private String failure = "";
   private boolean refused;
 
@@ -80,11 +80,11 @@ final class CertificateRenewer {
     }
     long pauseMs;
     try {
-      pauseMs = renew(box.get()) ? RENEWED_PAUSE_MS : RETRY_MS_MAX;
+      pauseMs = renew(box.get()) ? RENEWED_PAUSE_MS : RETRY.maxMs();
       watch.succeeded();
     } catch (IOException | StatusException e) {
       pauseMs = retryMs;
-      retryMs = Math.min(RETRY_MS_MAX, 2 * retryMs);
+      retryMs = RETRY.following(retryMs);
       warn(e);
       watch.failed(failure, cluster.service().sender().answeredHeartbeats().orElse(0));
     } catch (RejectedException e) {
@@ -138,7 +138,7 @@ final class CertificateRenewer {
     }
     managed.replaceBox(key.key(), answer);
     failure = "";
-    retryMs = FIRST_RETRY_MS;
+    retryMs = RETRY.firstMs();
     LOG.info(
         "Renewed the certificate of this box until {}", managed.box().orElseThrow().expiresAt());
   }

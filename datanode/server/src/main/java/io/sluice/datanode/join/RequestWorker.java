@@ -4,6 +4,7 @@ import io.sluice.common.file.FileTrouble;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.RetryDelay;
 import io.sluice.datanode.join.RequestFile.Result;
 import io.sluice.datanode.join.RequestFile.State;
 import java.io.IOException;
@@ -16,8 +17,7 @@ import org.slf4j.LoggerFactory;
 /** Executes the requests of one kind, and repeats each until it succeeds or is rejected. */
 final class RequestWorker {
   private static final Logger LOG = LoggerFactory.getLogger(RequestWorker.class);
-  private static final long FIRST_PAUSE_MS = 1_000;
-  private static final long EARLY_PAUSE_MS_MAX = 30_000;
+  private static final RetryDelay EARLY_PAUSE = new RetryDelay(1_000, 30_000);
 
   /**
    * An attempt costs TLS handshakes on a link that may be metered, so the pause grows to a tenth of
@@ -64,7 +64,7 @@ final class RequestWorker {
       if (!pending.get().equals(current)) {
         current = pending.get();
         reported = "";
-        pauseMs = FIRST_PAUSE_MS;
+        pauseMs = EARLY_PAUSE.firstMs();
         beganAtMs = clock.nowMs();
       } else if (clock.nowMs() < dueAtMs) {
         return;
@@ -73,7 +73,7 @@ final class RequestWorker {
       dueAtMs = clock.nowMs() + pauseMs;
       pauseMs =
           Math.max(
-              Math.min(EARLY_PAUSE_MS_MAX, 2 * pauseMs),
+              EARLY_PAUSE.following(pauseMs),
               Math.min(PAUSE_MS_MAX, (clock.nowMs() - beganAtMs) / 10));
       if (result.state() != State.WAITING || !result.message().equals(reported)) {
         file.answer(current, result);

@@ -6,6 +6,7 @@ import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Refusal;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.RetryDelay;
 import io.sluice.sync.receiver.port.CorruptChangesetException;
 import io.sluice.sync.receiver.port.DeviceSeries;
 import io.sluice.sync.receiver.port.TargetProperties;
@@ -27,8 +28,8 @@ final class PropertyHandler {
   /** Interval at which a warning or an unavailable region is checked again. */
   static final long CHECK_INTERVAL_MS = 1_000;
 
-  /** Upper limit of the delay before a failed batch crosses the link again. */
-  static final long RETRY_DELAY_MS_MAX = 60_000;
+  /** The delay before a failed batch crosses the link again. */
+  static final RetryDelay RETRY = new RetryDelay(CHECK_INTERVAL_MS, 60_000);
 
   private final TargetProperties targets;
   private final Function<List<DeviceSeries>, Optional<String>> missingPrivilege;
@@ -137,10 +138,7 @@ final class PropertyHandler {
   }
 
   private void retryLater(PropertyPosition position, String cause) {
-    long delayMs =
-        failure == null
-            ? CHECK_INTERVAL_MS
-            : Math.min(2 * failure.retryDelayMs(), RETRY_DELAY_MS_MAX);
+    long delayMs = RETRY.following(failure == null ? 0 : failure.retryDelayMs());
     failure = new Failure(position, cause, delayMs);
     warn(waiting(cause), delayMs);
   }

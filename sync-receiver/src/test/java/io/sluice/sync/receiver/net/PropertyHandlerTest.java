@@ -83,7 +83,7 @@ class PropertyHandlerTest {
     assertThat(sent).isEmpty();
 
     missingPrivilege = Optional.empty();
-    pass(PropertyHandler.RETRY_DELAY_MS_MAX);
+    pass(PropertyHandler.RETRY.maxMs());
     handler.receive(BATCH);
     assertThat(sent).containsExactly(request(PropertyPosition.NONE), NO_WARNING, request(NEXT));
   }

@@ -1,6 +1,7 @@
 package io.sluice.sync.sender.core;
 
 import io.sluice.common.config.HostPort;
+import io.sluice.common.time.RetryDelay;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,8 +25,7 @@ final class Addresses {
   /** More than a cluster has DataNodes. */
   private static final int NAMED_MAX = 1_000;
 
-  private static final long ASIDE_MS_FIRST = 5_000;
-  private static final long ASIDE_MS_MAX = 60_000;
+  private static final RetryDelay ASIDE = new RetryDelay(5_000, 60_000);
 
   private final UUID region;
   private final HostPort sink;
@@ -137,7 +137,7 @@ final class Addresses {
   long leaveAside(HostPort address, long nowMs) {
     Aside before = aside.get(address);
     int failures = before == null ? 0 : before.failures();
-    long waitMs = Math.min(ASIDE_MS_MAX, ASIDE_MS_FIRST << Math.min(failures, 10));
+    long waitMs = ASIDE.afterFailures(failures + 1);
     aside.put(address, new Aside(failures + 1, nowMs, nowMs + waitMs));
     return waitMs;
   }

@@ -2,6 +2,7 @@ package io.sluice.sync.sender.core;
 
 import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.time.RetryDelay;
 import io.sluice.sync.sender.config.SyncSenderOptions;
 import java.util.EnumMap;
 import java.util.Map;
@@ -15,7 +16,6 @@ public final class FeedHealth {
   private static final int LOGGED_IN_FULL_MAX = 10;
 
   private static final int LOGGED_EACH = 60;
-  private static final int DOUBLINGS_MAX = 30;
 
   /**
    * After this many failures, a drop notice is retried at intervals of at least {@link
@@ -160,8 +160,10 @@ public final class FeedHealth {
    * @param drop whether only a drop notice is left to send
    */
   public long retryDelayMs(int addresses, boolean drop) {
-    int doublings = Math.min((failuresInRow - 1) / addresses, DOUBLINGS_MAX);
-    long delayMs = Math.min(options.retryDelayMsMax(), options.retryDelayMsFirst() << doublings);
+    int failedRounds = (failuresInRow - 1) / addresses + 1;
+    long delayMs =
+        new RetryDelay(options.retryDelayMsFirst(), options.retryDelayMsMax())
+            .afterFailures(failedRounds);
     return drop && failuresInRow > DROP_NOTICES_QUICK_MAX
         ? Math.max(delayMs, DROP_NOTICE_PAUSE_MS)
         : delayMs;

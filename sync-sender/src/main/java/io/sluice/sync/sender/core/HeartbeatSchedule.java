@@ -1,6 +1,7 @@
 package io.sluice.sync.sender.core;
 
 import io.sluice.common.sync.HeartbeatInterval;
+import io.sluice.common.time.RetryDelay;
 
 /**
  * Decides when a pipe sends its next heartbeat, and when an unanswered one has failed. A heartbeat
@@ -10,14 +11,10 @@ public final class HeartbeatSchedule {
   /** The time for the answer to a heartbeat, and for each step of connecting. */
   static final long ANSWER_MS_MAX = 20_000;
 
-  private static final long RETRY_MS_FIRST = 1_000;
-
-  private static final long RETRY_MS_MAX = 60_000;
+  private static final RetryDelay RETRY = new RetryDelay(1_000, 60_000);
 
   /** The receiver forgets a refused peer that has not tried again for twice this time. */
   private static final long REFUSED_RETRY_MS_MAX = 600_000;
-
-  private static final int DOUBLINGS_MAX = 6;
 
   /** How often a receiver without heartbeats is asked whether it has been upgraded. */
   static final long OLD_RECEIVER_RETRY_MS = 600_000;
@@ -79,8 +76,8 @@ public final class HeartbeatSchedule {
 
   /** Records a failure. The delay doubles each time that all addresses have been tried. */
   public void failed(HeartbeatInterval interval, int addresses, long nowMs) {
-    long delayMs = RETRY_MS_FIRST << Math.min(failures / addresses, DOUBLINGS_MAX);
-    retryAfter(Math.min(delayMs, Math.min(interval.ms(), RETRY_MS_MAX)), nowMs);
+    long delayMs = RETRY.afterFailures(failures / addresses + 1);
+    retryAfter(Math.min(delayMs, interval.ms()), nowMs);
   }
 
   /** Lengthens the delay after a failure that was a refusal, because each one costs a handshake. */

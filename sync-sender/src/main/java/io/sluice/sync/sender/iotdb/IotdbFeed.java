@@ -2,6 +2,7 @@ package io.sluice.sync.sender.iotdb;
 
 import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.RetryDelay;
 import io.sluice.sync.sender.config.PipeSpec;
 import io.sluice.sync.sender.config.SyncSenderOptions;
 import io.sluice.sync.sender.core.FeedHealth;
@@ -245,7 +246,8 @@ public final class IotdbFeed implements Feed {
     int failures = health.failuresInRow();
     long delayMs =
         session != null && cause instanceof RejectedException
-            ? Math.min(REJECTED_RETRY_MS_MAX, options.retryDelayMsFirst() << Math.min(failures, 20))
+            ? new RetryDelay(options.retryDelayMsFirst(), REJECTED_RETRY_MS_MAX)
+                .afterFailures(failures + 1)
             : health.retryDelayMs(1, false);
     if (health.worthLogging()) {
       LOG.warn(

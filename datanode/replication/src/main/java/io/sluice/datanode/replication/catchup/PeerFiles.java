@@ -1,6 +1,7 @@
 package io.sluice.datanode.replication.catchup;
 
 import io.sluice.common.file.DurableFiles;
+import io.sluice.common.time.RetryDelay;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.replica.PeerReplicas;
 import io.sluice.storage.region.store.MissingFiles;
@@ -30,9 +31,7 @@ public final class PeerFiles implements MissingFiles, AutoCloseable {
   private static final long PAUSE_MS = 500;
 
   /** Doubles with each round, up to what a chunk takes on the slowest of networks. */
-  private static final long PATIENCE_MS_MIN = 1_000;
-
-  private static final long PATIENCE_MS_MAX = 60_000;
+  private static final RetryDelay PATIENCE = new RetryDelay(1_000, 60_000);
 
   /** From this round on, the peers may have merged the file away. */
   private static final int IMAGE_ROUND_MIN = 3;
@@ -88,7 +87,7 @@ public final class PeerFiles implements MissingFiles, AutoCloseable {
       if (nodes.isEmpty()) {
         MissingFiles.NOWHERE.fetch(index, load, target);
       }
-      long patienceMs = Math.min(PATIENCE_MS_MIN << Math.min(round - 1, 8), PATIENCE_MS_MAX);
+      long patienceMs = PATIENCE.afterFailures(round);
       for (int node : nodes) {
         if (fetched(node, index, load, target, patienceMs)) {
           return true;
@@ -114,7 +113,7 @@ public final class PeerFiles implements MissingFiles, AutoCloseable {
     } catch (IOException e) {
       refuseWhenClosed();
       order.failed(node);
-      if (patienceMs == PATIENCE_MS_MIN) {
+      if (patienceMs == PATIENCE.firstMs()) {
         LOG.warn(
             "Region {}: the file of log entry {} cannot be fetched from DataNode {};"
                 + " trying all replicas until one gives it",

@@ -1,5 +1,6 @@
 package io.sluice.datanode.replication.core;
 
+import io.sluice.common.time.RetryDelay;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -31,8 +32,7 @@ import java.util.stream.Collectors;
  */
 public final class RegionLives {
   private static final long NONE = Long.MAX_VALUE;
-  private static final long PAUSE_MS_MIN = 500;
-  private static final long PAUSE_MS_MAX = 4_000;
+  private static final RetryDelay PAUSE = new RetryDelay(500, 4_000);
 
   /** After so many attempts to open a region, another replica should replace this one. */
   private static final int ATTEMPTS_BEFORE_LOST = 3;
@@ -253,8 +253,7 @@ public final class RegionLives {
     if (states.get(region) instanceof Behind behind) {
       behind.trying = false;
       behind.reason = reason;
-      behind.retryAtMs =
-          nowMs + Math.min(PAUSE_MS_MIN << Math.min(behind.attempts - 1, 8), PAUSE_MS_MAX);
+      behind.retryAtMs = nowMs + PAUSE.afterFailures(behind.attempts);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.sluice.datanode.mqtt.sparkplug.core;
 
+import io.sluice.common.time.RetryDelay;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -8,8 +9,7 @@ import java.util.Map;
  * and again is asked less and less often. Not thread-safe.
  */
 public final class RebirthSchedule {
-  private static final long PAUSE_MS_FIRST = 2_000;
-  private static final long PAUSE_MS_MAX = 5 * 60_000;
+  private static final RetryDelay PAUSE = new RetryDelay(2_000, 5 * 60_000);
 
   /** After so long without a due request, the pauses start afresh. */
   private static final long CALM_MS = 30_000;
@@ -26,8 +26,8 @@ public final class RebirthSchedule {
     }
     long pauseMs =
         due == null || nowMs - due.atMs() > CALM_MS
-            ? PAUSE_MS_FIRST
-            : Math.min(PAUSE_MS_MAX, 2 * due.pauseMs());
+            ? PAUSE.firstMs()
+            : PAUSE.following(due.pauseMs());
     next.put(edgeNode, new Next(nowMs + pauseMs, pauseMs));
     return true;
   }
