@@ -36,6 +36,9 @@ final class Machine implements AutoCloseable {
       exec /sbin/init
       """;
 
+  private static final String LOGS =
+      "journalctl -n 30 -u 'sluice*'; tail -n 15 /var/log/sluice/*/*";
+
   private final GenericContainer<?> container;
 
   /** Starts a machine without a network or systemd. */
@@ -161,6 +164,9 @@ final class Machine implements AutoCloseable {
     System.out.println(Instant.now() + " " + script.strip().lines().findFirst().orElse(""));
     Container.ExecResult result =
         container.execInContainer("bash", "-c", "cd /root; set -e\n" + script);
+    if (result.getExitCode() != 0) {
+      System.out.println(container.execInContainer("sh", "-c", LOGS).getStdout());
+    }
     assertThat(result.getExitCode())
         .as("%s%n%s%s", script, result.getStdout(), result.getStderr())
         .isZero();

@@ -46,15 +46,7 @@ class PackageUpgradeIT {
     assertRuns(newVersion());
     assertThat(machine.run("dpkg-query -W 'sluice*'")).doesNotContain("0.5.0");
     assertThat(machine.run("ls /usr/lib/sluice/versions")).hasLineCount(1);
-  }
 
-  @Test
-  void anUpgradeWithoutTheAdditionsKeepsThem() throws Exception {
-    assertThat(machine.run("apt-get install -y ./sluice_*.deb 2>&1 || true"))
-        .contains("PreDepends: sluice-libraries");
-    upgradeMainPackage();
-
-    assertRuns(newVersion());
     String node = machine.run("sluice status");
     machine.run("apt-get remove -y sluice-cloud");
     assertThat(checkBucket()).contains("need the package sluice-cloud");
@@ -65,10 +57,16 @@ class PackageUpgradeIT {
 
   @Test
   void theOldVersionRunsUntilItsAdditionsFitTheNewOne() throws Exception {
-    machine.run("cd /usr/lib/sluice/lib/opcua; mv milo-sdk-client-*.jar milo-sdk-client-0.jar");
-
+    assertThat(machine.run("apt-get install -y ./sluice_*.deb 2>&1 || true"))
+        .contains("PreDepends: sluice-libraries");
     assertThat(upgradeMainPackage())
-        .contains("was not activated", "release: sluice-opcua.", "0.5.0 remains active");
+        .contains(
+            "was not activated", "release: sluice-cloud sluice-opcua.", "0.5.0 remains active");
+    machine.run("sluice restart");
+    assertRuns("0.5.0");
+
+    assertThat(machine.run("apt-get install -y ./sluice-cloud_*.deb 2>&1"))
+        .contains("release: sluice-opcua.", "0.5.0 remains active");
     machine.run("sluice restart");
     assertRuns("0.5.0");
 
