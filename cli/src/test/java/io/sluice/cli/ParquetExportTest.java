@@ -117,18 +117,18 @@ class ParquetExportTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"ms,5000000", "us,5000", "ns,5"})
-  void timesHaveThePrecisionOfTheServer(String precision, String microseconds) throws SQLException {
+  @CsvSource({"ms,5000000000", "us,5000000", "ns,5000"})
+  void timesHaveThePrecisionOfTheServer(String precision, String nanoseconds) throws SQLException {
     server.precision(precision);
     assertThat(export(table(TSDataType.INT32, List.of("s"), new FakeTable.Row(5_000, 1)))).isZero();
-    assertThat(query("SELECT epoch_us(Time) FROM f")).containsExactly(microseconds);
+    assertThat(query("SELECT epoch_ns(Time) FROM f")).containsExactly(nanoseconds);
   }
 
   @ParameterizedTest
   @CsvSource({
     "integer, Time, 5100, ''",
     "us, epoch_ns(Time), 5000, 1 timestamps were rounded",
-    "ns, epoch_us(Time), 5, Spark rejects"
+    "ns, epoch_ns(Time), 5100, Spark rejects"
   })
   void nanosecondsAreExactOrReported(String unit, String column, String expected, String warning)
       throws SQLException {

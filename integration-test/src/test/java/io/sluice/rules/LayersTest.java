@@ -26,6 +26,7 @@ import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.frame.Refusal;
 import io.sluice.common.thread.DaemonThreads;
+import io.sluice.common.time.DurationSyntax;
 import io.sluice.common.time.ImplausibleTimes;
 import io.sluice.common.time.LocalReading;
 import io.sluice.common.time.RetryDelay;
@@ -155,6 +156,7 @@ class LayersTest {
             resideInAnyPackage("io.sluice.sql..", "org.antlr..", "java..")
                 .or(
                     belongToAnyOf(
+                        DurationSyntax.class,
                         TimeRange.class,
                         TimeSet.class,
                         TimePrecision.class,

@@ -4,6 +4,7 @@ import java.io.EOFException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.channels.ClosedChannelException;
+import java.security.GeneralSecurityException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +20,8 @@ public final class TlsFailure {
    */
   private static final Pattern ALERT =
       Pattern.compile(
-          "Received fatal alert: (\\w+)|OPENSSL_internal:(?:SSLV3|TLSV1|TLSV13)_ALERT_(\\w+)");
+          "(?:Received fatal alert|Level: fatal; Alert): (\\w+)"
+              + "|OPENSSL_internal:(?:SSLV3|TLSV1|TLSV13)_ALERT_(\\w+)");
 
   /** What the native engine itself did not like, such as UNSUPPORTED_PROTOCOL. */
   private static final Pattern NATIVE = Pattern.compile("OPENSSL_internal:(\\w+)");
@@ -85,7 +87,8 @@ public final class TlsFailure {
     if (cause instanceof SocketTimeoutException) {
       return Optional.of("the other end did not finish the handshake in time");
     }
-    if (cause instanceof SSLException && cause.getMessage() != null) {
+    if ((cause instanceof SSLException || cause instanceof GeneralSecurityException)
+        && cause.getMessage() != null) {
       Matcher alert = ALERT.matcher(cause.getMessage());
       if (alert.find()) {
         String name =

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -31,6 +32,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("input")
 class PublishedClientsIT {
   private static final int DRIVER_SECONDS_MAX = 120;
+
+  static final List<String> TLS_CLIENTS =
+      List.of(
+          "session-1.3.2",
+          "session-2.0.7",
+          "session-2.0.12",
+          "jdbc-1.3.2",
+          "jdbc-2.0.5",
+          "jdbc-2.0.12");
 
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 
@@ -58,31 +68,15 @@ class PublishedClientsIT {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "session-1.1.2",
-        "session-1.3.2",
-        "session-2.0.7",
-        "session-2.0.12",
-        "jdbc-1.3.2",
-        "jdbc-2.0.5",
-        "jdbc-2.0.12"
-      })
+  @FieldSource("TLS_CLIENTS")
+  @ValueSource(strings = "session-1.1.2")
   void aPublishedClientDoesItsWork(String client) throws Exception {
     work(client, server, "");
   }
 
   /** Without the clients of version 1.1, which have no TLS. */
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "session-1.3.2",
-        "session-2.0.7",
-        "session-2.0.12",
-        "jdbc-1.3.2",
-        "jdbc-2.0.5",
-        "jdbc-2.0.12"
-      })
+  @FieldSource("TLS_CLIENTS")
   void aPublishedClientDoesItsWorkWithTls(String client) throws Exception {
     String options =
         client.startsWith("session")

@@ -73,7 +73,7 @@ class EveryCallTest {
           }
         }
       }
-      assertThat(called).isEqualTo(64);
+      assertThat(called).isEqualTo(66);
     }
     assertThat(codes).as("seed %d", SEED).contains(200, 300, 303, 509, 802).doesNotContain(305);
     assertThat(codes.contains(803)).isEqualTo(user.equals("ann"));

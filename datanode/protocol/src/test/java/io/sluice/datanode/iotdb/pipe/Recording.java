@@ -46,7 +46,20 @@ public record Recording(String name) {
 
   /** Returns the points that a receiver must have after the calls. */
   public List<String> points() throws IOException {
-    return new String(read(".points.gz"), StandardCharsets.UTF_8).lines().toList();
+    return new String(read(".points.gz"), StandardCharsets.UTF_8)
+        .lines()
+        .map(Recording::reprinted)
+        .toList();
+  }
+
+  /** Java 17 made the recordings, and printed some numbers with more digits than later versions. */
+  private static String reprinted(String point) {
+    int value = point.lastIndexOf(' ') + 1;
+    String head = point.substring(0, value);
+    if (head.endsWith(" FLOAT ")) {
+      return head + Float.parseFloat(point.substring(value));
+    }
+    return head.endsWith(" DOUBLE ") ? head + Double.parseDouble(point.substring(value)) : point;
   }
 
   private byte[] read(String suffix) throws IOException {
