@@ -52,7 +52,7 @@ public record Subscription(
 
   /**
    * The intervals of messages with and without values, and the time until an unattended
-   * subscription expires.
+   * subscription expires. All three are {@link Ticks}.
    */
   public record Timing(long publishing, long keepAlive, long lifetime) {}
 

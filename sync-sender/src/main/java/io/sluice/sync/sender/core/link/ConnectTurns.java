@@ -4,9 +4,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Decides who may connect to a sink. A caller that has failed waits for a pause of its own, which
- * grows without limit, or for a turn that all failing callers share, whichever comes first. The
- * shared turns cost about 1 MB a day. When one caller recovers, all try again. Thread-safe.
+ * The connection back-off of a sink: decides who may connect. A caller that has failed waits for a
+ * pause of its own, which grows without limit, or for a turn that all failing callers share,
+ * whichever comes first. The shared turns cost about 1 MB a day. When one caller recovers, all try
+ * again. Thread-safe.
  */
 public final class ConnectTurns {
   /** The time that a wasted byte adds between two shared turns. */
