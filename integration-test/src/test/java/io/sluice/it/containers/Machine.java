@@ -137,7 +137,14 @@ final class Machine implements AutoCloseable {
     Programs.run(Build.root() + "/.ci/released-packages", RELEASE_050, packages.toString());
     copyPackages(packages, "/root/old");
     Programs.run("rm", "-r", packages.toString());
-    run("apt-get install -y ./old/*.deb");
+    // Its unit signals the node's process, which fails if that has not yet changed its user.
+    run(
+        """
+        if [ -d /run/systemd/system ]; then
+          printf '[Service]\\nType=exec\\n' | install -D -m 644 /dev/stdin /run/systemd/system/sluice.service.d/exec.conf
+        fi
+        apt-get install -y ./old/*.deb
+        """);
   }
 
   /** Runs the code block of a page of the manual that contains a text. */
