@@ -81,8 +81,9 @@
     <ut.concurrent>false</ut.concurrent>
     <!-- For JVMs that live for a minute, nodes included: start cheaply, and compile only what is hot. -->
     <short.jvm>-XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:-UsePerfData -XX:Tier0InvokeNotifyFreqLog=7 -XX:Tier3InvocationThreshold=500 -XX:Tier3MinInvocationThreshold=250 -XX:Tier3CompileThreshold=3000</short.jvm>
-    <!-- The JVMs of tests permit what the launcher permits, and skip verification to load classes faster. Their nodes still verify. -->
-    <test.jvm>-XX:-PrintWarnings -XX:-BytecodeVerificationRemote --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm>
+    <!-- The JVMs of tests permit what the launcher permits, and skip verification to load classes faster. Their nodes still verify.
+         Tests block in CompletableFuture.supplyAsync, which would have only one thread on two cores. -->
+    <test.jvm>-XX:-PrintWarnings -XX:-BytecodeVerificationRemote --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.util.concurrent.ForkJoinPool.common.parallelism=32</test.jvm>
     <!-- The optimizing compiler (tier 4) repays its work only in modules whose tests compute for a long time. -->
     <ut.compiler.tier>1</ut.compiler.tier>
     <!-- Tagged classes run in the integration-test phase, so that `mvn test` stays short. -->

@@ -3,6 +3,7 @@ package io.sluice.sim;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ForkJoinPool;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 
@@ -27,20 +28,25 @@ public final class Histories {
     Map<F, Long> faults = new ConcurrentSkipListMap<>();
     NavigableMap<Long, Throwable> failures = new ConcurrentSkipListMap<>();
     long[] all = seeds.toArray();
-    LongStream.of(all)
-        .parallel()
-        .forEach(
-            seed -> {
-              try {
-                history
-                    .apply(seed)
-                    .forEach((fault, times) -> faults.merge(fault, times, Long::sum));
-              } catch (AssertionError | RuntimeException e) {
-                failures.put(seed, e);
-                System.out.println(
-                    "seed " + seed + " has failed: " + e.toString().replace('\n', ' '));
-              }
-            });
+    Runnable runAll =
+        () ->
+            LongStream.of(all)
+                .parallel()
+                .forEach(
+                    seed -> {
+                      try {
+                        history
+                            .apply(seed)
+                            .forEach((fault, times) -> faults.merge(fault, times, Long::sum));
+                      } catch (AssertionError | RuntimeException e) {
+                        failures.put(seed, e);
+                        System.out.println(
+                            "seed " + seed + " has failed: " + e.toString().replace('\n', ' '));
+                      }
+                    });
+    try (var cores = new ForkJoinPool()) {
+      cores.submit(runAll).join();
+    }
     System.out.println(all.length + " histories from seed " + all[0] + ", faults " + faults);
     if (!failures.isEmpty()) {
       throw new AssertionError(

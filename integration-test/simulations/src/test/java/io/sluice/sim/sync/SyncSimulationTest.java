@@ -9,6 +9,7 @@ import io.sluice.sim.Histories;
 import io.sluice.sim.sync.ReceivingRegion.Scheme;
 import java.util.EnumSet;
 import java.util.Map;
+import java.util.concurrent.ForkJoinPool;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
@@ -137,11 +138,14 @@ class SyncSimulationTest {
   @Test
   @Tag("essential")
   void oneWatermarkPerTargetLosesPoints() {
-    assertThat(
-            LongStream.rangeClosed(1, HISTORIES_OF_A_FLAW)
-                .parallel()
-                .anyMatch(SyncSimulationTest::endsUnequalWithWatermarks))
-        .isTrue();
+    LongStream seeds = LongStream.rangeClosed(1, HISTORIES_OF_A_FLAW).parallel();
+    try (var cores = new ForkJoinPool()) {
+      assertThat(
+              cores
+                  .submit(() -> seeds.anyMatch(SyncSimulationTest::endsUnequalWithWatermarks))
+                  .join())
+          .isTrue();
+    }
   }
 
   private static boolean endsUnequalWithWatermarks(long seed) {
