@@ -9,6 +9,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.sluice.common.config.HostPort;
+import io.sluice.common.time.RetryDelay;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.WeeklyHours;
@@ -56,6 +57,7 @@ class CoreArchitectureTest {
                     belongToAnyOf(
                         ByteBuffer.class,
                         HostPort.class,
+                        RetryDelay.class,
                         TimePrecision.class,
                         TimeRange.class,
                         WeeklyHours.class)))
