@@ -19,8 +19,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Records the {@link Baseline} of each local replica when a pipe is created (ADR 17), and copies it
@@ -28,7 +26,6 @@ import org.slf4j.LoggerFactory;
  * region sends everything that the region stores. Thread-safe.
  */
 public final class PipeBaselines {
-  private static final Logger LOG = LoggerFactory.getLogger("sync.sender");
 
   /** Maximum time by which sealing the memtables delays CREATE PIPE. */
   private static final long SEAL_WAIT_MS = 2_000;
