@@ -129,6 +129,8 @@ public final class ConfigNode implements AutoCloseable {
     NodeFolder.requireCluster(options.folder(), options.clusterName());
     if (known.isPresent()) {
       folder.requireLog(known.get().clusterId());
+    } else {
+      folder.requireUnused();
     }
     Optional<Verifier> newRootPassword = folder.passwordReset().read();
     server =

@@ -21,6 +21,8 @@ import java.util.UUID;
 final class NodeFolder implements AutoCloseable {
   private static final String IDENTITY = "identity";
   private static final String HAS_LOG = "has-log";
+  private static final String IDENTITY_REMEDY =
+      "Restore this file from any backup of this node. See docs/operate/recovery.md.";
 
   private final Path folder;
   private final FileChannel lockFile;
@@ -82,6 +84,16 @@ final class NodeFolder implements AutoCloseable {
               + " CONFIGNODE and add it again with an empty directory. Otherwise restore "
               + folder
               + " from a backup. See docs/operate/recovery.md.");
+    }
+  }
+
+  /** Rejects a directory that has lost its identity. A new one would not belong to its log. */
+  void requireUnused() throws IOException {
+    if (Files.exists(folder.resolve(HAS_LOG))) {
+      throw new IOException(
+          folder.resolve(IDENTITY)
+              + " is missing, but a ConfigNode has run in its directory. "
+              + IDENTITY_REMEDY);
     }
   }
 
@@ -157,7 +169,7 @@ final class NodeFolder implements AutoCloseable {
                   Integer.parseInt(fields.get("node_id")),
                   Integer.parseInt(fields.get("raft_port")));
             },
-            "Restore it from a backup, or start with an empty directory.");
+            IDENTITY_REMEDY);
   }
 
   /** Durable when it returns. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.common.file.DurableFiles;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
@@ -33,6 +34,21 @@ class NodeFolderTest {
     assertThatIOException()
         .isThrownBy(this::startAndStop)
         .withMessageContainingAll("metadata log", "is missing", "from a backup");
+  }
+
+  @Test
+  void aNodeThatLostItsIdentityStartsOnceTheFileIsBack(@TempDir Path backup) throws Exception {
+    startAndStop();
+    Path identity = folder.resolve("identity");
+    Path saved = Files.move(identity, backup.resolve("identity"));
+
+    assertThatIOException()
+        .isThrownBy(this::startAndStop)
+        .withMessageContainingAll(identity + " is missing", "from any backup");
+    assertThat(identity).doesNotExist();
+
+    Files.move(saved, identity);
+    startAndStop();
   }
 
   /** Linux assigns the ports from 32768 upward to any process, also while the node is stopped. */

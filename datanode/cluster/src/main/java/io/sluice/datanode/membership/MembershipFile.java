@@ -31,7 +31,7 @@ public final class MembershipFile {
           return new Membership(
               UUID.fromString(fields.get("cluster_id")), Integer.parseInt(fields.get("node_id")));
         },
-        "Restore it from a backup, or start with an empty data directory.");
+        "Restore this file from any backup of this node. See docs/operate/recovery.md.");
   }
 
   /** On return it is on disk. */
