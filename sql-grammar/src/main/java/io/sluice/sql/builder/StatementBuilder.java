@@ -1,7 +1,6 @@
 package io.sluice.sql.builder;
 
 import io.sluice.common.time.TimeBase;
-import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.sql.grammar.SqlGrammar;
 import io.sluice.sql.refusal.ParseRefusal;
@@ -98,9 +97,7 @@ public final class StatementBuilder extends ClusterBuilder {
     }
     String amount =
         context.INT() != null ? context.INT().getText() + "ms" : context.DURATION().getText();
-    long ttlMs =
-        DurationText.shift(
-            0, false, amount, new TimeBase(moment.base().zone(), TimePrecision.MILLISECOND));
+    long ttlMs = DurationText.shift(0, false, amount, TimeBase.UTC_MS);
     if (ttlMs <= 0) {
       throw ParseRefusal.semantic("TTL must be more than 0 ms");
     }
