@@ -8,23 +8,49 @@ import io.sluice.sync.sender.port.Backlog;
 import io.sluice.sync.sender.port.SourceRegion;
 
 /** Measures the age of what one feed has yet to deliver. Thread-safe. */
-record FeedLag(
-    PipeSpec pipe,
-    SourceRegion region,
-    WriteTimes times,
-    MonotonicClock clock,
-    WallClock wallClock) {
+final class FeedLag {
+  private final PipeSpec pipe;
+  private final SourceRegion region;
+  private final WriteTimes times;
+  private final MonotonicClock clock;
+  private final WallClock wallClock;
+  private long observedPosition;
 
-  /** Notes new writes, and forgets those that a receiver at this position has. */
-  void observe(long position) {
-    times.observe(region.lastDataIndex(), clock.nowMs());
-    times.delivered(region.completeTo(pipe.number(), position));
+  /**
+   * The receiver lacks nothing up to this index. It falls only with the position. The region's own
+   * figure can fall sooner, because it forgets the slices of a gap once the last one is logged.
+   */
+  private volatile long deliveredTo;
+
+  FeedLag(
+      PipeSpec pipe,
+      SourceRegion region,
+      WriteTimes times,
+      MonotonicClock clock,
+      WallClock wallClock) {
+    this.pipe = pipe;
+    this.region = region;
+    this.times = times;
+    this.clock = clock;
+    this.wallClock = wallClock;
   }
 
-  /** Returns the time on the clock at which the first data after a log index was written. */
+  /** Notes new writes, and forgets those that a receiver at this position has. */
+  synchronized void observe(long position) {
+    long completeTo = region.completeTo(pipe.number(), position);
+    deliveredTo = position < observedPosition ? completeTo : Math.max(deliveredTo, completeTo);
+    observedPosition = position;
+    times.observe(region.lastDataIndex(), clock.nowMs());
+    times.delivered(deliveredTo);
+  }
+
+  /** Returns when, on the clock, the first undelivered data after a log index was written. */
   long writtenAfter(long index, Backlog backlog) {
     long nowMs = clock.nowMs();
-    return times.writtenAfter(index, nowMs, () -> nowMs - estimatedAgeMs(index, backlog));
+    long from = Math.max(index, deliveredTo);
+    // A report can precede the feed's first tick.
+    times.observe(region.lastDataIndex(), nowMs);
+    return times.writtenAfter(from, nowMs, () -> nowMs - estimatedAgeMs(from, backlog));
   }
 
   /**

@@ -426,6 +426,21 @@ class LinkRulesSimulationTest extends SiteCases {
     assertThat(pipe.shownLagMs()).isBetween(5 * MINUTE, 5 * MINUTE + 2 * SECOND);
   }
 
+  @Test
+  @Tag("essential")
+  void theFirstReportAfterARestartShowsTheLag() throws Exception {
+    open(MOBILE, IN_ORDER);
+    plant.noise(OVEN, 10);
+    pipe.start();
+    site.loop.run(MINUTE);
+    pipe.link.goDown();
+    plant.noise(OVEN, 1);
+    site.loop.run(5 * MINUTE);
+    pipe.restartSender();
+    site.loop.run(1);
+    assertThat(pipe.shownLagMs()).isGreaterThanOrEqualTo(5 * MINUTE);
+  }
+
   private static List<String> devices(int databases) {
     return IntStream.range(0, databases).mapToObj(number -> "root.db" + number + ".oven").toList();
   }
