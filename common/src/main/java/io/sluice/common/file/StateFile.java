@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  *
  * <ul>
  *   <li>{@link #read} fails, and tells the operator what to do.
- *   <li>{@link #readOr} substitutes a value that is safe in every case.
+ *   <li>{@link #readIfIntact} treats it as missing, but fails after an error of the disk.
  *   <li>{@link #readHint} logs it and continues as if there were no file. It is for state whose
  *       loss costs only time or traffic, and so is {@link #writeHint}.
  * </ul>
@@ -96,12 +96,12 @@ public record StateFile(Path path, int version) {
     }
   }
 
-  /** Returns the content, {@code substitute} if the file is damaged, or nothing without a file. */
-  public <T> Optional<T> readOr(Parser<T> parser, T substitute) throws IOException {
+  /** Returns the content, or nothing if the file is missing or damaged. */
+  public <T> Optional<T> readIfIntact(Parser<T> parser) throws IOException {
     try {
       return read(parser, "");
     } catch (DamagedException e) {
-      return Optional.of(substitute);
+      return Optional.empty();
     }
   }
 

@@ -30,12 +30,11 @@ public record LastStop(Path home) {
   /** Returns when a node of this cluster was stopped here, if it has not run here since. */
   public OptionalLong read(UUID clusterId) throws IOException {
     return file()
-        .readOr(
+        .readIfIntact(
             lines ->
                 lines.get(0).equals(clusterId.toString())
                     ? OptionalLong.of(Long.parseLong(lines.get(1)))
-                    : OptionalLong.empty(),
-            OptionalLong.empty())
+                    : OptionalLong.empty())
         .orElse(OptionalLong.empty());
   }
 }

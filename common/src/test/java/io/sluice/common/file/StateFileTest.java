@@ -41,7 +41,7 @@ class StateFileTest {
   @Test
   void aMissingFileIsNoDamage() throws IOException {
     assertThat(file.read(NUMBER, "")).isEmpty();
-    assertThat(file.readOr(NUMBER, -1L)).isEmpty();
+    assertThat(file.readIfIntact(NUMBER)).isEmpty();
   }
 
   @Test
@@ -74,7 +74,7 @@ class StateFileTest {
   @Test
   void onlyAHintSurvivesAnErrorOfTheDisk() throws IOException {
     Files.createDirectories(file.path().resolve("entry"));
-    assertThatThrownBy(() -> file.readOr(NUMBER, -1L)).isInstanceOf(IOException.class);
+    assertThatThrownBy(() -> file.readIfIntact(NUMBER)).isInstanceOf(IOException.class);
     assertThat(file.readHint(NUMBER, "")).isEmpty();
     assertThat(file.writeHint("7\n", "")).isFalse();
   }
@@ -82,7 +82,7 @@ class StateFileTest {
   private void assertDamaged(String reason) throws IOException {
     assertThatThrownBy(() -> file.read(NUMBER, "Delete it."))
         .hasMessage("%s is damaged (%s). Delete it.", file.path(), reason);
-    assertThat(file.readOr(NUMBER, -1L)).contains(-1L);
+    assertThat(file.readIfIntact(NUMBER)).isEmpty();
     assertThat(file.readHint(NUMBER, "")).isEmpty();
   }
 }

@@ -24,9 +24,7 @@ public record Descent(Path systemDirectory) {
 
   /** Returns epoch milliseconds, or nothing if the file is missing or damaged. */
   public Optional<Long> read() throws IOException {
-    return file()
-        .readOr(lines -> Optional.of(Long.valueOf(lines.get(0))), Optional.<Long>empty())
-        .flatMap(time -> time);
+    return file().readIfIntact(lines -> Long.valueOf(lines.get(0)));
   }
 
   public void write(long startedAtMs) throws IOException {

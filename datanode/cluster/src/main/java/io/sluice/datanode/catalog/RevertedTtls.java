@@ -50,7 +50,7 @@ public final class RevertedTtls {
   public RevertedTtls(Path systemDirectory, Supplier<Catalog> catalog) throws IOException {
     this.file = new StateFile(systemDirectory.resolve("known-ttls"));
     this.catalog = catalog;
-    parse(file.readOr(lines -> lines, List.<String>of()).orElse(List.of()));
+    parse(file.readIfIntact(lines -> lines).orElse(List.of()));
   }
 
   private void parse(List<String> lines) {

@@ -64,10 +64,14 @@ final class ExpiryMark {
   }
 
   private Mark read() throws IOException {
-    // Without a readable mark, any point may have been removed.
-    return StateFile.unversioned(file)
-        .readOr(Mark::parse, new Mark(ExpiredPoints.before(Long.MAX_VALUE), 0))
-        .orElse(new Mark(ExpiredPoints.NONE, 0));
+    try {
+      return StateFile.unversioned(file)
+          .read(Mark::parse, "")
+          .orElse(new Mark(ExpiredPoints.NONE, 0));
+    } catch (StateFile.DamagedException e) {
+      // Without a readable mark, any point may have been removed.
+      return new Mark(ExpiredPoints.before(Long.MAX_VALUE), 0);
+    }
   }
 
   /** Raises the mark durably above the expired points of these files, before they are removed. */
