@@ -44,7 +44,7 @@ public final class DiskWrites {
         LOG.debug("The writes to {} are not counted", directory, e);
       }
     }
-    return devices;
+    return Set.copyOf(devices);
   }
 
   /**

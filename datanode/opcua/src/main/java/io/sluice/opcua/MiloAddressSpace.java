@@ -10,6 +10,7 @@ import io.sluice.datanode.collector.port.AddressSpace;
 import io.sluice.datanode.collector.port.ServerException;
 import io.sluice.datanode.collector.port.ServerSession;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -230,7 +231,7 @@ final class MiloAddressSpace implements AddressSpace {
       for (O one : operations) {
         results.addAll(isolating(List.of(one), service, failed));
       }
-      return results;
+      return Collections.unmodifiableList(results);
     }
   }
 

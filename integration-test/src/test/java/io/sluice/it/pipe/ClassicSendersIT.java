@@ -212,23 +212,23 @@ class ClassicSendersIT {
   }
 
   private static TSStatus repeat(TProtocol frame, IClientRPCService.Client to) throws TException {
-    switch (frame.readMessageBegin().name) {
+    return switch (frame.readMessageBegin().name) {
       case "handshake" -> {
         var call = new IClientRPCService.handshake_args();
         call.read(frame);
-        return to.handshake(call.info);
+        yield to.handshake(call.info);
       }
       case "sendFile" -> {
         var call = new IClientRPCService.sendFile_args();
         call.read(frame);
-        return to.sendFile(call.metaInfo, call.buff);
+        yield to.sendFile(call.metaInfo, call.buff);
       }
       default -> {
         var call = new IClientRPCService.sendPipeData_args();
         call.read(frame);
-        return to.sendPipeData(call.buff);
+        yield to.sendPipeData(call.buff);
       }
-    }
+    };
   }
 
   private static byte[] recorded(String what) throws IOException {

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -149,7 +150,7 @@ final class FileCopier {
         }
       }
     }
-    return files;
+    return Collections.unmodifiableMap(files);
   }
 
   /** Returns how many files of a copy do not match the checksums in their manifests. */

@@ -237,7 +237,7 @@ public final class Mix {
     if (left.isEmpty()) {
       IntStream.range(0, choices.size()).forEach(left::add);
     }
-    return choices.get(left.remove(random.nextInt(left.size())));
+    return choices.get(left.remove(/* index */ random.nextInt(left.size())));
   }
 
   @Override

@@ -152,7 +152,7 @@ final class NeededMoves {
         Comparator.<Integer, Boolean>comparing(log.serving::contains)
             .thenComparing(log::isWritableOn)
             .thenComparing(rising::contains)
-            .thenComparing(node -> -rising.indexOf(node));
+            .thenComparingInt(node -> -rising.indexOf(node));
     return remove(log, Collections.min(log.replicas, leastUseful));
   }
 

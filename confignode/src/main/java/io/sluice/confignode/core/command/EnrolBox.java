@@ -68,7 +68,7 @@ public record EnrolBox(
     records.add(new MetadataRecord.EnrolmentSet(box));
     revocationsOfName(image)
         .forEach(old -> records.add(new MetadataRecord.RevocationSet(old.replaced())));
-    return records;
+    return List.copyOf(records);
   }
 
   private void requireNoObstacle() throws StatusException {

@@ -72,7 +72,7 @@ public sealed interface JoinCommand extends Command
                 + " join tokens is reached. Drop one with DROP JOIN TOKEN.");
       }
       records.add(new MetadataRecord.JoinTokenSet(token));
-      return records;
+      return List.copyOf(records);
     }
   }
 

@@ -48,7 +48,7 @@ public record RevokeSender(List<Sender> own, List<Sender> others) implements Com
     for (String user : droppedUsers(image)) {
       records.addAll(new UserCommand.DropUser(user).decide(image, nowMs));
     }
-    return records;
+    return List.copyOf(records);
   }
 
   /** Tells the operator what the command does to this image, and which access it leaves. */

@@ -20,7 +20,7 @@ public record Problem(Subject subject, Finding finding, long sinceMs, String par
           .thenComparing(Problem::code)
           .thenComparing(problem -> problem.subject.name())
           .thenComparing(problem -> problem.subject.id())
-          .thenComparing(problem -> -problem.sinceMs);
+          .thenComparingLong(problem -> -problem.sinceMs);
 
   public Problem(Subject subject, Finding finding, long sinceMs) {
     this(subject, finding, sinceMs, "");

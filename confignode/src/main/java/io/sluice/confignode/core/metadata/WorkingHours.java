@@ -26,7 +26,7 @@ public record WorkingHours(
   public static final Comparator<WorkingHours> PRECEDENCE =
       Comparator.comparing((WorkingHours rule) -> rule.devices.isEmpty())
           .thenComparing(rule -> new NamePattern(rule.senders).hasWildcard())
-          .thenComparing(rule -> -rule.createdAtMs)
+          .thenComparingLong(rule -> -rule.createdAtMs)
           .thenComparing(WorkingHours::name);
 
   public boolean covers(Sender.Profile sender) {

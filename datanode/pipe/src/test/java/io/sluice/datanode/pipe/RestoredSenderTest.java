@@ -16,6 +16,10 @@ class RestoredSenderTest extends SelectingClusters {
   @Test
   @Tag("essential")
   void pointsThatWereSentAfterTheBackupStay() throws Exception {
+    restoreAfterSendingAPoint();
+  }
+
+  private void restoreAfterSendingAPoint() throws Exception {
     sendRecreatedSeries();
     backUp();
     write(edge, "rpm", 1L, 6);
@@ -43,7 +47,7 @@ class RestoredSenderTest extends SelectingClusters {
 
   @Test
   void theyAlsoStayWhenThePipeIsAlteredOrReplacedAfterARestartOfTheReceiver() throws Exception {
-    pointsThatWereSentAfterTheBackupStay();
+    restoreAfterSendingAPoint();
     cloud.flush();
     cloud.stop();
     cloud.start();

@@ -91,7 +91,7 @@ final class MessageWriter {
       if (done < batch.size()) {
         outcomes.add(MessageOutcome.failed(written.get(done)));
       }
-      return outcomes;
+      return List.copyOf(outcomes);
     } catch (IOException e) {
       String cause = "the state of Sparkplug cannot be saved: " + FileTrouble.textOf(e);
       context.log().warn("spBv1.0/#", cause);

@@ -34,11 +34,11 @@ final class SimulatedPublishers {
   }
 
   void after(long delayMs, Runnable task) {
-    var unused = time.eventLoop().schedule(task, delayMs, TimeUnit.MILLISECONDS);
+    var _ = time.eventLoop().schedule(task, delayMs, TimeUnit.MILLISECONDS);
   }
 
   void every(long intervalMs, Runnable task) {
-    var unused = time.eventLoop().scheduleAtFixedRate(task, 0, intervalMs, TimeUnit.MILLISECONDS);
+    var _ = time.eventLoop().scheduleAtFixedRate(task, 0, intervalMs, TimeUnit.MILLISECONDS);
   }
 
   /** Runs for some seconds, and counts only these. */

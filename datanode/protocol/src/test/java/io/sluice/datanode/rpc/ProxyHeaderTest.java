@@ -82,7 +82,7 @@ class ProxyHeaderTest {
 
     @Override
     protected void channelRead0(ChannelHandlerContext ctx, ByteBuf line) {
-      var unused =
+      var _ =
           ctx.writeAndFlush(
                   Unpooled.copiedBuffer(peer + " " + line.toString(ISO_8859_1), ISO_8859_1))
               .addListener(ChannelFutureListener.CLOSE);

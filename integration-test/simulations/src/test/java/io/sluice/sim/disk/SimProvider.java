@@ -143,7 +143,7 @@ final class SimProvider extends FileSystemProvider {
     if (arrival.before() != null && options.length == 0) {
       throw new FileAlreadyExistsException(target.toString());
     }
-    if (arrival.before() != arrival.after()) {
+    if (!arrival.after().equals(arrival.before())) {
       requireEmpty(target, arrival.before());
       change(target, arrival, naming(source, null));
     }
@@ -167,7 +167,7 @@ final class SimProvider extends FileSystemProvider {
 
   @Override
   public boolean isSameFile(Path one, Path other) throws IOException {
-    return existing(one) == existing(other);
+    return existing(one).equals(existing(other));
   }
 
   @Override

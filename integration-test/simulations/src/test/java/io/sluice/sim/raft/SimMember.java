@@ -341,7 +341,7 @@ final class SimMember implements RaftGroup {
     }
     if (!copying) {
       copying = true;
-      var unused = host.needsImage(from, first).whenComplete((nothing, failure) -> copying = false);
+      var _ = host.needsImage(from, first).whenComplete((nothing, failure) -> copying = false);
     }
     boolean hasFirst = position(first.getIndex()).equals(Optional.of(first));
     return hasFirst ? reply(true, first.getIndex() + 1) : reply(false, 0);

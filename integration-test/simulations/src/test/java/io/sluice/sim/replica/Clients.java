@@ -116,7 +116,7 @@ final class Clients {
     int choice = random.nextInt(40);
     if (choice == 0) {
       long time = written.get(random.nextInt(written.size())).time();
-      var unused =
+      var _ =
           region.propose(
               new LogEntry.DeleteData(
                   List.of(PathPattern.parse(key.device() + ".s")),

@@ -81,7 +81,7 @@ final class SimRuntime implements HostRuntime {
 
   /** An interrupt is meant for one task, but all tasks share the simulation's thread. */
   static void ignoreInterrupt() {
-    var unused = Thread.interrupted();
+    var _ = Thread.interrupted();
   }
 
   boolean alive() {

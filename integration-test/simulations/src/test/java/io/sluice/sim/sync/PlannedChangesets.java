@@ -124,41 +124,40 @@ final class PlannedChangesets {
   }
 
   private Ready changeset(Plan.Send send, Wanted wanted) {
-    Plan.Content content = send.content();
-    if (content instanceof Plan.StreamedRows rows) {
-      return ofRows(
-          send,
-          newest(
-              kept(region.pointsIn(send.start(), send.end()), send.end(), rows.omissions()),
+    return switch (send.content()) {
+      case Plan.StreamedRows rows ->
+          ofRows(
               send,
-              wanted),
-          Optional.empty());
-    } else if (content instanceof Plan.WholeFile whole) {
-      return ofFile(
-          send,
-          Point.bytes(
               newest(
-                  kept(fileAt(whole.file()).points(), send.end(), whole.omissions()),
+                  kept(region.pointsIn(send.start(), send.end()), send.end(), rows.omissions()),
                   send,
-                  wanted)),
-          Frame.Content.POINTS,
-          Optional.empty());
-    } else if (content instanceof Plan.DeletedPoints deleted) {
-      return ofFile(
-          send,
-          region.log().get((int) deleted.at().index() - 1).deletion().bytes(),
-          Frame.Content.DELETION,
-          Optional.empty());
-    } else if (content instanceof Plan.History history) {
-      return ofFile(
-          send,
-          Point.bytes(newest(history(history, send.end()), send, wanted)),
-          Frame.Content.POINTS,
-          Optional.of(history.written(region.image().files(), send.end())));
-    } else if (content instanceof Plan.Sliced sliced) {
-      return slice(send, sliced, wanted.rows().isPresent());
-    }
-    return ofFile(send, new byte[0], Frame.Content.POINTS, Optional.empty());
+                  wanted),
+              Optional.empty());
+      case Plan.WholeFile whole ->
+          ofFile(
+              send,
+              Point.bytes(
+                  newest(
+                      kept(fileAt(whole.file()).points(), send.end(), whole.omissions()),
+                      send,
+                      wanted)),
+              Frame.Content.POINTS,
+              Optional.empty());
+      case Plan.DeletedPoints deleted ->
+          ofFile(
+              send,
+              region.log().get((int) deleted.at().index() - 1).deletion().bytes(),
+              Frame.Content.DELETION,
+              Optional.empty());
+      case Plan.History history ->
+          ofFile(
+              send,
+              Point.bytes(newest(history(history, send.end()), send, wanted)),
+              Frame.Content.POINTS,
+              Optional.of(history.written(region.image().files(), send.end())));
+      case Plan.Sliced sliced -> slice(send, sliced, wanted.rows().isPresent());
+      default -> ofFile(send, new byte[0], Frame.Content.POINTS, Optional.empty());
+    };
   }
 
   /** Omits from a repeat the points that have been overwritten. */

@@ -78,7 +78,7 @@ public final class FreedRanges {
             drop ->
                 freed.add(
                     new FreedRange(drop.after(), drop.last(), drop.times(), drop.pipes(), false)));
-    return freed;
+    return List.copyOf(freed);
   }
 
   /**

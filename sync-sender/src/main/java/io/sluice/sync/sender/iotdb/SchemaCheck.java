@@ -69,7 +69,7 @@ final class SchemaCheck {
                     reason ->
                         conflicts.add(new SeriesConflict(one.device(), one.measurement(), reason)),
                     () -> accepted.add(one)));
-    return conflicts;
+    return List.copyOf(conflicts);
   }
 
   /** Makes the next check ask about every series, because IoTDB's schema may have changed. */

@@ -106,7 +106,7 @@ public final class SessionNotes {
           .ifPresent(range -> frames.add(new Frame.WrittenUpTo(range.upTo())));
       tell(note.completes(), frames);
     }
-    return frames;
+    return List.copyOf(frames);
   }
 
   private void tell(Optional<Coverage> completes, List<Frame.FromSender> frames) {

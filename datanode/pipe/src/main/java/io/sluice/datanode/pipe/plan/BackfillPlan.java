@@ -109,7 +109,7 @@ public final class BackfillPlan {
         next = deletionAfter.apply(index);
       }
     }
-    return steps;
+    return List.copyOf(steps);
   }
 
   /** Tests whether a deletion covers added points that the receiver may have. */
@@ -155,6 +155,6 @@ public final class BackfillPlan {
       }
     }
     steps.add(new SelectionStep(0, revision, 0, new TimeRange(firstMs, times.last())));
-    return steps;
+    return List.copyOf(steps);
   }
 }

@@ -60,7 +60,7 @@ public record Omissions(
     deletions(series).stream()
         .filter(deletion -> deletion.hides(end, route))
         .forEach(deletion -> omitted.add(deletion.range()));
-    return omitted;
+    return List.copyOf(omitted);
   }
 
   /** Returns the deletions of a series that apply. */

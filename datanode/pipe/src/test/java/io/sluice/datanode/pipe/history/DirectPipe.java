@@ -155,17 +155,15 @@ final class DirectPipe {
               region.epochs(),
               region.logEnd());
       for (Frame.FromReceiver answer : session.send(hello)) {
-        if (answer instanceof Frame.LostAfter lost) {
-          lostAfter = lost.index();
-        } else if (answer instanceof Frame.DeliveredTo delivered) {
-          deliveredTo = delivered.index();
-        } else if (answer instanceof Frame.KnownCoverage known) {
-          notes.received(known);
-        } else if (answer instanceof Frame.RowsAccepted bounds) {
-          accepted = bounds;
-          rows = new RowStream(bounds, Opening.VERSION);
-        } else {
-          position = ((Frame.Welcome) answer).start();
+        switch (answer) {
+          case Frame.LostAfter lost -> lostAfter = lost.index();
+          case Frame.DeliveredTo delivered -> deliveredTo = delivered.index();
+          case Frame.KnownCoverage known -> notes.received(known);
+          case Frame.RowsAccepted bounds -> {
+            accepted = bounds;
+            rows = new RowStream(bounds, Opening.VERSION);
+          }
+          default -> position = ((Frame.Welcome) answer).start();
         }
       }
       deliveredTo = Math.max(deliveredTo, position);

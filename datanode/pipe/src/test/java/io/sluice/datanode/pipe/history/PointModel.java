@@ -110,7 +110,7 @@ final class PointModel {
       allowed.add(cloud.value);
       allowed.addAll(afterDeletion(transfer));
     }
-    return allowed;
+    return Set.copyOf(allowed);
   }
 
   private List<Long> withValue(Transfer transfer) {

@@ -35,8 +35,6 @@ public final class PipeTransfers {
   /** The subjects of refusals that concern no particular device or file. */
   private static final String UNDECODED = "(request)";
 
-  private static final String PLANS = "(plans of request type %s)";
-
   private final IotdbSender sender;
   private final SchemaChanges schema;
   private final Envelopes envelopes;
@@ -159,7 +157,7 @@ public final class PipeTransfers {
   }
 
   private TPipeTransferResp changeSchema(Request request) throws StatusException, IOException {
-    subject = PLANS.formatted(request.type());
+    subject = "(plans of request type " + request.type() + ")";
     switch (request.type()) {
       case Request.PLAN -> new DataNodePlans(request.reader(), schema).apply();
       case Request.CONFIG_PLAN -> new ConfigNodePlans(request.reader(), schema).apply();

@@ -163,8 +163,10 @@ class DataLinksTest extends LinkFixture {
 
   private String unescaped(String pattern) throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port())) {
-      String request = "GET /data/latest.csv?series=%s HTTP/1.0\r\nAuthorization: %s\r\n\r\n";
-      socket.getOutputStream().write(request.formatted(pattern, ROOT).getBytes(UTF_8));
+      String request =
+          "GET /data/latest.csv?series=%s HTTP/1.0\r\nAuthorization: %s\r\n\r\n"
+              .formatted(pattern, ROOT);
+      socket.getOutputStream().write(request.getBytes(UTF_8));
       return new String(socket.getInputStream().readAllBytes(), UTF_8);
     }
   }

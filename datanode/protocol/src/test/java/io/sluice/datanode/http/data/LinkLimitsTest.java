@@ -206,7 +206,7 @@ class LinkLimitsTest extends LinkFixture {
       assertThat(rows("latest.csv?series=root.**")).hasSize(3);
       var answers = new ExecutorCompletionService<Integer>(clients);
       for (int i = 0; i <= admitted; i++) {
-        var unused = answers.submit(() -> get("slow.csv").statusCode());
+        var _ = answers.submit(() -> get("slow.csv").statusCode());
       }
       assertThat(answers.take().get()).isEqualTo(503);
       assertThat(post("/write?db=a", "d s=2 2000000").statusCode()).isEqualTo(204);

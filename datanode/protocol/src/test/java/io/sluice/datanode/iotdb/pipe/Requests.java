@@ -74,26 +74,17 @@ public final class Requests {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(bytes);
     for (Object part : parts) {
-      if (part instanceof Tablet tablet) {
-        tablet.serialize(out);
-      } else if (part instanceof Map<?, ?> map) {
-        ReadWriteIOUtils.write((Map<String, String>) map, out);
-      } else if (part instanceof Binary binary) {
-        ReadWriteIOUtils.write(binary, out);
-      } else if (part instanceof byte[] raw) {
-        out.write(raw);
-      } else if (part instanceof Boolean flag) {
-        out.writeBoolean(flag);
-      } else if (part instanceof Byte number) {
-        out.writeByte(number);
-      } else if (part instanceof Short number) {
-        out.writeShort(number);
-      } else if (part instanceof Integer number) {
-        out.writeInt(number);
-      } else if (part instanceof Long number) {
-        out.writeLong(number);
-      } else {
-        ReadWriteIOUtils.write((String) part, out);
+      switch (part) {
+        case Tablet tablet -> tablet.serialize(out);
+        case Map<?, ?> map -> ReadWriteIOUtils.write((Map<String, String>) map, out);
+        case Binary binary -> ReadWriteIOUtils.write(binary, out);
+        case byte[] raw -> out.write(raw);
+        case Boolean flag -> out.writeBoolean(flag);
+        case Byte number -> out.writeByte(number);
+        case Short number -> out.writeShort(number);
+        case Integer number -> out.writeInt(number);
+        case Long number -> out.writeLong(number);
+        case null, default -> ReadWriteIOUtils.write((String) part, out);
       }
     }
     return bytes.toByteArray();
