@@ -27,7 +27,7 @@ class ReplicaSimulationTest {
   private static final long FIRST = Long.getLong("first.seed", 1);
 
   /** Seeds that have exposed a bug. Every run includes them. */
-  private static final long[] REGRESSIONS = {293, 667, 1402, 1660, 2077};
+  private static final long[] REGRESSIONS = {293, 667, 1175, 1402, 1660, 2077};
 
   @Test
   void replicasAgreeAndServiceReturnsWhateverHappens() {

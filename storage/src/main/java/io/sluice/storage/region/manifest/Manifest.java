@@ -133,16 +133,18 @@ public final class Manifest {
     }
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+      // After a failed fsync, these bytes can be in the page cache without ever being written.
+      ByteBuffer unsynced = ByteBuffer.allocate((int) (goodBytes - contents.syncedBytes()));
+      while (unsynced.hasRemaining()) {
+        channel.read(unsynced, contents.syncedBytes() + unsynced.position());
+      }
+      DurableFiles.writeAgain(channel, contents.syncedBytes(), unsynced.flip());
+      // The torn end stays until now, so that the next opening repeats a rewrite that has failed.
       if (torn > 0) {
         LOG.warn("{}: cut off {} bytes of a record that was never finished", file, torn);
         channel.truncate(goodBytes);
+        channel.force(true);
       }
-      // A former process may not have fsynced the last group.
-      ByteBuffer lastGroup = ByteBuffer.allocate((int) (goodBytes - contents.lastGroupOffset()));
-      while (lastGroup.hasRemaining()) {
-        channel.read(lastGroup, contents.lastGroupOffset() + lastGroup.position());
-      }
-      DurableFiles.writeAgain(channel, contents.lastGroupOffset(), lastGroup.flip());
     }
   }
 

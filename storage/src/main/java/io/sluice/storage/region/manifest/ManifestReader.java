@@ -30,7 +30,7 @@ final class ManifestReader {
   private long blockOffset;
 
   /**
-   * @param lastGroupOffset where the last whole group begins; the end when there is only the base
+   * @param syncedBytes the length up to which later groups prove that the file is durable
    * @param goodBytes length up to the end of the last whole group; the rest is to be cut off
    * @param fileBytes the whole file
    * @param settled whether all but a last group that changes nothing is known to be durable
@@ -39,7 +39,7 @@ final class ManifestReader {
       ManifestIdentity identity,
       RegionImage image,
       long baseBytes,
-      long lastGroupOffset,
+      long syncedBytes,
       long goodBytes,
       long fileBytes,
       boolean settled) {}
@@ -73,9 +73,10 @@ final class ManifestReader {
     GroupReplay group = new GroupReplay(image);
     ListedFiles listed = new ListedFiles();
     long baseBytes = 0;
-    long lastGroupOffset = offset;
+    long syncedBytes = offset;
     long goodBytes = offset;
     boolean settled = true;
+    boolean afterMarker = false;
     while (true) {
       long start = offset;
       ByteBuffer record = baseBytes == 0 ? nextRecord() : nextAppended(goodBytes);
@@ -88,12 +89,17 @@ final class ManifestReader {
         group.add(change, offset - start);
       }
       if (change instanceof Change.Advanced) {
-        // A group is only written once the one before it, or the base, is durable.
-        settled =
-            baseBytes == 0 || (start == goodBytes && change.equals(Change.Advanced.to(image)));
+        // A group proves that the one before it is durable, unless that is an unsynced marker.
+        boolean marker = start == goodBytes && change.equals(Change.Advanced.to(image));
+        if (baseBytes == 0) {
+          syncedBytes = offset;
+        } else {
+          syncedBytes = afterMarker ? syncedBytes : goodBytes;
+          settled = marker && !afterMarker;
+          afterMarker = marker;
+        }
         image = replayed(group, start);
         listed.commit();
-        lastGroupOffset = baseBytes == 0 ? offset : goodBytes;
         goodBytes = offset;
         baseBytes = baseBytes == 0 ? goodBytes : baseBytes;
       }
@@ -102,7 +108,7 @@ final class ManifestReader {
       throw corrupt(goodBytes, "it ends within its base", null);
     }
     image = image.withFiles(listed.toList());
-    return new Contents(identity, image, baseBytes, lastGroupOffset, goodBytes, length, settled);
+    return new Contents(identity, image, baseBytes, syncedBytes, goodBytes, length, settled);
   }
 
   private RegionImage replayed(GroupReplay group, long start) throws CorruptManifestException {
