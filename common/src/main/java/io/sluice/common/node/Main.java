@@ -53,6 +53,7 @@ public final class Main {
       System.err.println("usage: Main confignode | datanode | standalone");
       System.exit(EXIT_USAGE);
     }
+    SerialHeap.collectAfterGrowth();
     Main main = new Main(new PidFile(home(), arguments[0]));
     try {
       main.start(roles);
