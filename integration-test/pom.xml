@@ -83,6 +83,15 @@
   </build>
 
   <profiles>
+    <!-- With all their seeds, the simulations occupy every core for a quarter of an hour. Beside the process tests, both would time out.
+         This dependency only makes the module wait for them, with -Pfull and with -Darea. -->
+    <profile>
+      <id>full</id>
+      <activation><property><name>area</name></property></activation>
+      <dependencies>
+        <dependency><groupId>io.sluice</groupId><artifactId>sluice-simulations</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
     <!-- As many states as -Dstates says take their time. -->
     <profile>
       <id>crash</id>
