@@ -67,6 +67,7 @@ public enum Feature {
   QUORUM_BACKUPS(6, "backups while a node is down"),
   BACKUP_COSTS(6, "the cost of backups"),
   RESTORED_SERIES(6, "RESTORE"),
+  UNCONFIRMED_SLICES(6, "deferrals that keep the unconfirmed slices of an earlier backlog"),
   REMOTE_OPERATIONS(
       6, "starting, releasing and recomputing at senders, their sampling and their usage");
 

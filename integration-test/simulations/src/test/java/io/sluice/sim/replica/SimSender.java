@@ -204,6 +204,7 @@ final class SimSender implements PipeFloors {
           0,
           wanted.rows(),
           position,
+          position,
           notes.pace(
               cluster.backlogOrder,
               false,

@@ -59,7 +59,7 @@ final class PlannedChangesets {
               position,
               wanted,
               1 + world.random.nextInt(6),
-              feature -> feature != Feature.HELD_VALUES || defersProgress());
+              feature -> feature.level() < Feature.HELD_VALUES.level() || defersProgress());
       Plan plan = Planner.plan(facts, position, wanted);
       if (plan instanceof Plan.Wait) {
         return Optional.empty();
@@ -86,7 +86,7 @@ final class PlannedChangesets {
     }
   }
 
-  /** The other histories are those of a region without a collector. */
+  /** The other histories are those of a region without a collector, below feature level 6. */
   private boolean defersProgress() {
     return world.seed % 3 > 0;
   }

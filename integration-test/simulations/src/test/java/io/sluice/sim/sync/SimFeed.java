@@ -255,6 +255,7 @@ final class SimFeed {
             lostAfter,
             bounds,
             deliveredTo,
+            open.appliedTo(),
             session.pace(
                 edge.order,
                 edge.bulkPaused,

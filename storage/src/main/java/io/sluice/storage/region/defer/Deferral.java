@@ -16,11 +16,18 @@ public sealed interface Deferral {
    * Takes back the slices after a position, and defers some classes of series from there on.
    *
    * @param deliveredTo the receiver may have data up to this index
+   * @param appliedTo the receiver has confirmed everything up to this index, which is at most the
+   *     position. A gap that it has not finished there keeps its slices.
    * @param classes empty to take back slices only
    * @param keepsBulkOpen whether the gap of the bulk also takes new rows. That of {@link
    *     PriorityClass#PROGRESS} always does, and it begins where the other gaps stand.
    */
-  record Defer(long position, long deliveredTo, List<PriorityClass> classes, boolean keepsBulkOpen)
+  record Defer(
+      long position,
+      long deliveredTo,
+      long appliedTo,
+      List<PriorityClass> classes,
+      boolean keepsBulkOpen)
       implements Deferral {
     public Defer {
       classes = List.copyOf(classes);
@@ -29,6 +36,11 @@ public sealed interface Deferral {
     @Override
     public boolean seals() {
       return !classes.isEmpty();
+    }
+
+    /** Returns whether the entry records changesets that the receiver has yet to confirm. */
+    public boolean hasUnconfirmed() {
+      return appliedTo < position;
     }
   }
 

@@ -85,6 +85,18 @@ public record Deferrals(List<Gap> gaps, List<Sequel> sequels, long boundary) {
         .reduce(Long.MAX_VALUE, Math::min);
   }
 
+  /**
+   * Returns the index at which a changeset of rows from this position must end: before the next
+   * slice, and at the start of the next gap. A gap takes nothing from a changeset that begins
+   * before it, so its rows would be sent twice.
+   */
+  public long rowsEndAfter(long position) {
+    return gaps.stream()
+        .mapToLong(Gap::after)
+        .filter(start -> start > position)
+        .reduce(sliceIndexAfter(position) - 1, Math::min);
+  }
+
   /** Returns the newest gap that a new one from this position should extend, if there is one. */
   public Optional<Gap> extendedFrom(long position) {
     boolean crowded = isCrowded(gaps);
@@ -220,7 +232,8 @@ public record Deferrals(List<Gap> gaps, List<Sequel> sequels, long boundary) {
               : defer.position();
       cover(all, new Gap(index, series, after, upTo, repeatedTo, List.of(), false));
     }
-    return Stream.concat(withFewFinished(all).stream(), histories.stream()).toList();
+    return Stream.concat(withFewFinished(all, defer.appliedTo()).stream(), histories.stream())
+        .toList();
   }
 
   /**
@@ -247,11 +260,15 @@ public record Deferrals(List<Gap> gaps, List<Sequel> sequels, long boundary) {
     all.add(wanted);
   }
 
-  private static List<Gap> withFewFinished(List<Gap> all) {
+  /**
+   * Summarizes the gaps that the receiver has finished. If it lacked the last slices of a
+   * summarized gap, the pipe would have to send the whole gap again.
+   */
+  private static List<Gap> withFewFinished(List<Gap> all, long appliedTo) {
     List<Gap> finished = new ArrayList<>();
     List<Gap> unfinished = new ArrayList<>();
     for (Gap gap : all) {
-      if (gap.isFinishedAt(Long.MAX_VALUE)) {
+      if (gap.isFinishedAt(appliedTo)) {
         finished.add(gap.summarized());
       } else {
         unfinished.add(gap);

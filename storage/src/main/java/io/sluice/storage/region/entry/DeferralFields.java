@@ -27,14 +27,18 @@ public final class DeferralFields {
   private static final int SET_SEQUEL = 4;
   private static final int DEFER_HISTORY = 5;
   private static final int DIVIDE = 6;
+  private static final int DEFER_UNCONFIRMED = 7;
 
   private DeferralFields() {}
 
   static void write(DataOutputStream out, Deferral change) throws IOException {
     if (change instanceof Deferral.Defer defer) {
-      out.writeByte(DEFER);
+      out.writeByte(defer.hasUnconfirmed() ? DEFER_UNCONFIRMED : DEFER);
       out.writeLong(defer.position());
       out.writeLong(defer.deliveredTo());
+      if (defer.hasUnconfirmed()) {
+        out.writeLong(defer.appliedTo());
+      }
       out.writeInt(defer.classes().size());
       for (PriorityClass series : defer.classes()) {
         write(out, series);
@@ -120,12 +124,15 @@ public final class DeferralFields {
   static Deferral readChange(ByteBuffer in) throws IOException {
     int kind = in.get();
     return switch (kind) {
-      case DEFER ->
-          new Deferral.Defer(
-              in.getLong(),
-              in.getLong(),
-              readList(in, DeferralFields::readClass),
-              EntryFields.readFlag(in));
+      case DEFER, DEFER_UNCONFIRMED -> {
+        long position = in.getLong();
+        yield new Deferral.Defer(
+            position,
+            in.getLong(),
+            kind == DEFER ? position : in.getLong(),
+            readList(in, DeferralFields::readClass),
+            EntryFields.readFlag(in));
+      }
       case RESUME -> new Deferral.Resume();
       case ADD_SLICE -> new Deferral.AddSlice(in.getLong(), readClass(in), readSlice(in));
       case SET_SEQUEL ->

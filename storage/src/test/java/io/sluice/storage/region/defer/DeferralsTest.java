@@ -13,6 +13,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -26,7 +27,7 @@ class DeferralsTest {
 
   @Test
   void thePositionStaysBeforeAGapUntilItsLastSliceHasArrived() {
-    apply(new Deferral.Defer(10, 10, ALL, false));
+    apply(new Deferral.Defer(10, 10, 10, ALL, false));
     long first = slice(10, 500);
     long last = finish();
 
@@ -37,7 +38,7 @@ class DeferralsTest {
 
   @Test
   void aReceiverThatNeedsForgottenSlicesGetsThemFromAnEarlierOneAsRepeats() {
-    apply(new Deferral.Defer(0, 0, ALL, false));
+    apply(new Deferral.Defer(0, 0, 0, ALL, false));
     for (long start = 0; start < 900; start++) {
       slice(start, start + 1);
     }
@@ -46,11 +47,51 @@ class DeferralsTest {
     assertThat(newest().hasForgotten(position)).isTrue();
     assertThat(newest().hasForgotten(index - 10)).isFalse();
 
-    apply(new Deferral.Defer(position, position, List.of(), false));
+    apply(new Deferral.Defer(position, position, position, List.of(), false));
 
     assertThat(newest().hasForgotten(position)).isFalse();
     assertThat(newest().doneTo(Long.MAX_VALUE)).isLessThanOrEqualTo(500);
     assertThat(newest().repeatedTo()).isGreaterThanOrEqualTo(500);
+  }
+
+  @Test
+  void aGapKeepsItsSlicesUntilTheReceiverHasConfirmedTheLastOne() {
+    apply(new Deferral.Defer(10, 10, 10, ALL, false));
+    long confirmed = slice(10, 500);
+    slice(500, 900);
+    long last = finish();
+
+    apply(new Deferral.Defer(last, last, confirmed, ALL, false));
+    assertThat(deferrals.completeTo(confirmed)).isEqualTo(500);
+    assertThat(deferrals.gaps()).noneMatch(gap -> gap.hasForgotten(confirmed));
+
+    apply(new Deferral.Defer(last, last, last, ALL, false));
+    assertThat(deferrals.gaps().getFirst().slices()).hasSize(1);
+  }
+
+  @Test
+  void aDeferralWithoutUnconfirmedChangesetsHasTheBytesOfFeatureLevel4() throws Exception {
+    LogEntry entry = new LogEntry.ChangeDeferrals(7, new Deferral.Defer(3, 4, 3, List.of(), true));
+    byte[] bytes = LogEntryBytes.encode(entry);
+
+    assertThat(HexFormat.of().formatHex(bytes))
+        .endsWith(
+            "0000000000000007"
+                + "01"
+                + "0000000000000003"
+                + "0000000000000004"
+                + "00000000"
+                + "01");
+    assertThat(LogEntryBytes.decode(ByteBuffer.wrap(bytes))).isEqualTo(entry);
+  }
+
+  @Test
+  void streamedRowsEndWhereAGapOrASliceBegins() {
+    apply(new Deferral.Defer(10, 10, 5, ALL, false));
+    long first = slice(10, 500);
+
+    assertThat(deferrals.rowsEndAfter(5)).isEqualTo(10);
+    assertThat(deferrals.rowsEndAfter(10)).isEqualTo(first - 1);
   }
 
   @Test
@@ -60,7 +101,8 @@ class DeferralsTest {
       index += 10;
       starts.add(index);
       index += 10;
-      apply(new Deferral.Defer(starts.get(outage), starts.get(outage), ALL, false));
+      long start = starts.get(outage);
+      apply(new Deferral.Defer(start, start, start, ALL, false));
       if (outage < 100) {
         finish();
       }
@@ -89,7 +131,7 @@ class DeferralsTest {
     for (Deferral change :
         List.of(
             new Deferral.Defer(
-                3, 4, List.of(urgent, PriorityClass.bulk(urgent.priorities())), true),
+                3, 4, 2, List.of(urgent, PriorityClass.bulk(urgent.priorities())), true),
             new Deferral.AddSlice(index + 1, urgent, slice),
             new Deferral.SetSequel(9, route, true),
             new Deferral.DeferHistory(9),

@@ -498,7 +498,8 @@ class LogEntryBytesTest {
         new LogEntry.SetBaseline(1, new Baseline(4, 2, 3, 5, true)),
         new LogEntry.SetDelivery(1, new Delivery(SOURCE.clusterId(), 2)),
         new LogEntry.AddSelectionStep(1, 5, new SelectionStep(4, 2, 3, times)),
-        new LogEntry.ChangeDeferrals(1, new Deferral.Defer(2, 3, List.of(PriorityClass.ALL), true)),
+        new LogEntry.ChangeDeferrals(
+            1, new Deferral.Defer(2, 3, 2, List.of(PriorityClass.ALL), true)),
         new LogEntry.AwaitRoom(1, 2, 3, List.of(new SeriesKey("root.v.d0", "s"))),
         new LogEntry.AdmitSeries(1, List.of(new SeriesKey("root.v.d0", "s"))),
         new LogEntry.RemoveDeleted(1),

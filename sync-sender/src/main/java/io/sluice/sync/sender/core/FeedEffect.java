@@ -43,10 +43,12 @@ public sealed interface FeedEffect {
   /**
    * Open the first range that ends above {@code index}; answered with the same token.
    *
+   * @param appliedTo the index up to which the receiver has confirmed all ranges
    * @param rowPoints the size at which a changeset of rows ends
    * @param fileEnd the index up to which rows must go as a file; 0 for none
    */
-  record OpenNext(long token, long index, int rowPoints, long fileEnd, SendTurns.Turn turn)
+  record OpenNext(
+      long token, long index, long appliedTo, int rowPoints, long fileEnd, SendTurns.Turn turn)
       implements FeedEffect {
     /** Returns whether a lost connection has interrupted these rows before. */
     public boolean repeats() {

@@ -396,7 +396,7 @@ final class RangeFlow {
           repeats
               ? RowWindow.REPEATED_CHANGESET_POINTS
               : RowWindow.changesetPoints(turn.windowBytes());
-      effects.add(new FeedEffect.OpenNext(opening, announcedTo, points, fileEnd, turn));
+      effects.add(new FeedEffect.OpenNext(opening, announcedTo, position, points, fileEnd, turn));
     }
   }
 

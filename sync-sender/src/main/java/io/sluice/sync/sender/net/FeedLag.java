@@ -18,7 +18,8 @@ final class FeedLag {
 
   /**
    * The receiver lacks nothing up to this index. It falls only with the position. The region's own
-   * figure can fall sooner, because it forgets the slices of a gap once the last one is logged.
+   * figure can fall sooner: while the division of a gap is unconfirmed, and below feature level 6
+   * when a deferral follows the last slices of a gap.
    */
   private volatile long deliveredTo;
 

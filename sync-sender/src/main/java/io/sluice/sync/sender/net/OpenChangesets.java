@@ -118,7 +118,7 @@ final class OpenChangesets {
               region.holdsBulk(pipe.number()),
               wanted.turn(),
               clock.nowMs());
-      Wanted request = request(receiver, pace, version);
+      Wanted request = request(receiver, wanted.appliedTo(), pace, version);
       boolean allowed =
           allowance != Allowance.PRIORITY_ONLY || region.owesPriorities(wanted.index(), request);
       Optional<ReadyRange> next = allowed ? open(wanted, request, rows) : Optional.empty();
@@ -159,7 +159,7 @@ final class OpenChangesets {
   void lookForPriorities(long position, UUID receiver) {
     var pace = new Pace(terms.now().backlogOrder(), true, Pace.Lag.NONE);
     try {
-      if (!region.owesPriorities(position, request(receiver, pace, Opening.VERSION))) {
+      if (!region.owesPriorities(position, request(receiver, position, pace, Opening.VERSION))) {
         return;
       }
     } catch (IOException | RuntimeException e) {
@@ -168,7 +168,7 @@ final class OpenChangesets {
     post.accept(new FeedEvent.PrioritiesFound());
   }
 
-  private Wanted request(UUID receiver, Pace pace, int version) {
+  private Wanted request(UUID receiver, long appliedTo, Pace pace, int version) {
     Optional<HandshakeRecovery> handshake = terms.recovery(region.id());
     return new Wanted(
         pipe.number(),
@@ -178,6 +178,7 @@ final class OpenChangesets {
         handshake.map(HandshakeRecovery::lostAfter).orElse(0L),
         Optional.empty(),
         handshake.map(HandshakeRecovery::deliveredTo).orElse(0L),
+        appliedTo,
         pace,
         version >= Opening.VERSION_5,
         pipe.destination());

@@ -16,6 +16,8 @@ import java.util.UUID;
  *     points that the region has lost; 0 for none
  * @param rows empty if the receiver accepts only files
  * @param deliveredTo the receiver had data up to this log index when the session began
+ * @param appliedTo the receiver has confirmed everything up to this log index. Later changesets may
+ *     still be in flight.
  * @param typeChanges whether the receiver accepts changes of data types
  * @param destination is the same for a pipe and the one that it has replaced
  */
@@ -27,6 +29,7 @@ public record Wanted(
     long lostAfter,
     Optional<RowBounds> rows,
     long deliveredTo,
+    long appliedTo,
     Pace pace,
     boolean typeChanges,
     long destination) {
@@ -45,6 +48,7 @@ public record Wanted(
         receiver,
         lostAfter,
         rows,
+        Long.MAX_VALUE,
         Long.MAX_VALUE,
         Pace.IN_ORDER,
         false,
@@ -71,6 +75,7 @@ public record Wanted(
         lostAfter,
         rows,
         deliveredTo,
+        appliedTo,
         new Pace(
             pace.order(), pace.bulkPaused(), Pace.Lag.NONE, pace.sliceUrgency(), pace.burstBytes()),
         typeChanges,
@@ -87,6 +92,7 @@ public record Wanted(
         lostAfter,
         Optional.of(bounds),
         deliveredTo,
+        appliedTo,
         pace,
         typeChanges,
         destination);

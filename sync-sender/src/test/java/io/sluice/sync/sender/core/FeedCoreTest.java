@@ -38,7 +38,7 @@ class FeedCoreTest extends FeedFixture {
             new Send(new Frame.CutBy(25)),
             new Send(new Frame.Via(way)),
             new Send(new Frame.FileBegin(10, 20, 1, 9, 5)),
-            openNext(2, 20));
+            openNext(2, 20, 10));
     assertThat(on(new FeedEvent.OpenedEmpty(2, 20, 30, 1, 25)))
         .as("nothing new")
         .containsExactly(new Send(new Frame.Passed(20, 30, 1)));
@@ -46,9 +46,9 @@ class FeedCoreTest extends FeedFixture {
 
   @Test
   void rangesAreAnnouncedAheadStreamedInOrderAndReleasedWhenApplied() {
-    assertThat(feedFrom(10)).containsExactly(openNext(1, 10));
+    assertThat(feedFrom(10)).containsExactly(openNext(1, 10, 10));
     assertThat(open(10, 20, 500))
-        .containsExactly(new Send(new Frame.FileBegin(10, 20, 1, 500, 5)), openNext(2, 20));
+        .containsExactly(new Send(new Frame.FileBegin(10, 20, 1, 500, 5)), openNext(2, 20, 10));
     assertThat(open(20, 30, 600))
         .as("the window of two is full")
         .containsExactly(new Send(new Frame.FileBegin(20, 30, 1, 600, 5)));
@@ -56,7 +56,7 @@ class FeedCoreTest extends FeedFixture {
     assertThat(hear(new Frame.FileAccept(20, 100))).containsExactly(new Stream(1, 100));
     assertThat(on(new FeedEvent.Streamed(1))).containsExactly(new Stream(2, 0));
     assertThat(core.position()).isEqualTo(10);
-    assertThat(hear(new Frame.Applied(20))).containsExactly(new Release(1), openNext(3, 30));
+    assertThat(hear(new Frame.Applied(20))).containsExactly(new Release(1), openNext(3, 30, 20));
     assertThat(core.position()).isEqualTo(20);
   }
 
@@ -73,7 +73,7 @@ class FeedCoreTest extends FeedFixture {
   void anEmptyRangeIsPassedOnlyByTheReceiversWord() {
     feedFrom(0);
     assertThat(on(new FeedEvent.OpenedEmpty(1, 0, 5, 1, 0)))
-        .containsExactly(new Send(new Frame.Passed(0, 5, 1)), openNext(2, 5));
+        .containsExactly(new Send(new Frame.Passed(0, 5, 1)), openNext(2, 5, 0));
     assertThat(core.position()).isZero();
     hear(new Frame.Applied(5));
     assertThat(core.position()).isEqualTo(5);
@@ -92,7 +92,7 @@ class FeedCoreTest extends FeedFixture {
     feedFrom(0);
     assertThat(on(new FeedEvent.NoRange(1, 4))).containsExactly(new SealSoon());
     assertThat(core.caughtUp()).isFalse();
-    assertThat(on(new FeedEvent.Advanced())).containsExactly(openNext(2, 0));
+    assertThat(on(new FeedEvent.Advanced())).containsExactly(openNext(2, 0, 0));
     open(0, 4, 100);
     on(new FeedEvent.NoRange(3, 4));
     assertThat(core.caughtUp()).as("sent, not applied").isFalse();
@@ -104,7 +104,7 @@ class FeedCoreTest extends FeedFixture {
   void anAdvanceWhileAskingIsNotLost() {
     feedFrom(0);
     on(new FeedEvent.Advanced());
-    assertThat(on(new FeedEvent.NoRange(1, 0))).containsExactly(openNext(2, 0));
+    assertThat(on(new FeedEvent.NoRange(1, 0))).containsExactly(openNext(2, 0, 0));
   }
 
   @Test
@@ -281,10 +281,11 @@ class FeedCoreTest extends FeedFixture {
         .containsExactly(new SendNotice(Frame.Notice.What.STOP));
   }
 
-  private static OpenNext openNext(long token, long index) {
+  private static OpenNext openNext(long token, long index, long appliedTo) {
     return new OpenNext(
         token,
         index,
+        appliedTo,
         RowWindow.CHANGESET_POINTS_MIN,
         0,
         new SendTurns.Turn(SendTurns.NO_SLICE, 8 << 10));

@@ -1,5 +1,6 @@
 package io.sluice.datanode.pipe.plan;
 
+import io.sluice.common.feature.Feature;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.SealedFile;
@@ -116,7 +117,11 @@ final class Outlook {
 
   /** Returns the entry that defers some classes of series from the position on. */
   Deferral defer(List<PriorityClass> classes, boolean keepsBulkOpen) {
+    long appliedTo =
+        facts.features().test(Feature.UNCONFIRMED_SLICES)
+            ? Math.min(position, wanted.appliedTo())
+            : position;
     return new Deferral.Defer(
-        position, Math.max(position, wanted.deliveredTo()), classes, keepsBulkOpen);
+        position, Math.max(position, wanted.deliveredTo()), appliedTo, classes, keepsBulkOpen);
   }
 }

@@ -59,7 +59,7 @@ public final class Planner {
     long upTo =
         Math.min(
             bounds.endAfter(position),
-            image.deferralsOf(wanted.pipeNumber()).sliceIndexAfter(position) - 1);
+            image.deferralsOf(wanted.pipeNumber()).rowsEndAfter(position));
     return new MemoryRows.Request(
         position,
         returnedTo == 0 ? upTo : Math.min(upTo, returnedTo),
@@ -133,7 +133,7 @@ public final class Planner {
   }
 
   private Plan rows(RegionFacts.Rows rows) {
-    if (outlook.deferrals.sliceIndexAfter(position) <= rows.end()) {
+    if (outlook.deferrals.rowsEndAfter(position) < rows.end()) {
       return new Plan.Retry();
     }
     Omissions omissions =

@@ -175,7 +175,8 @@ final class DirectPipe {
         edge.apply(
             new LogEntry.ChangeDeferrals(
                 number,
-                new Deferral.Defer(position, deliveredTo, List.of(PriorityClass.ALL), false)));
+                new Deferral.Defer(
+                    position, deliveredTo, position, List.of(PriorityClass.ALL), false)));
       }
       var wanted =
           new Wanted(
@@ -186,6 +187,7 @@ final class DirectPipe {
               lostAfter,
               Optional.of(new RowBounds(accepted.positions(), 1, 0, 10_000)),
               deliveredTo,
+              Long.MAX_VALUE,
               new Pace(new BacklogOrder(leavesGap, List.of()), leavesGap, Pace.Lag.NONE),
               true,
               0);

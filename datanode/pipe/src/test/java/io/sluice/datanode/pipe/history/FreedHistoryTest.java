@@ -96,6 +96,7 @@ class FreedHistoryTest {
                   0,
                   Optional.empty(),
                   position,
+                  0,
                   new Pace(new BacklogOrder(false, List.of()), false, Pace.Lag.NONE),
                   true,
                   0));

@@ -427,6 +427,36 @@ class LinkRulesSimulationTest extends SiteCases {
   }
 
   @Test
+  void aDeferralAmongLostChangesetsRepeatsNothing() throws Exception {
+    startWithBacklog();
+    long endMs = site.deliver(HOUR);
+    for (long downAtMs = endMs - 5_200; downAtMs <= endMs; downAtMs += 500) {
+      startWithBacklog();
+      Runnable stop = site.loop.every(SECOND, () -> plant.noise(ALARM, 1));
+      site.loop.run(downAtMs);
+      pipe.link.goDown();
+      site.loop.run(300);
+      // The pipe defers these 80 kB before it notices the outage.
+      plant.noise("root.db0.boiler", 10_000);
+      stop.run();
+      site.loop.run(3 * MINUTE);
+      pipe.link.comeUp();
+      site.deliver(HOUR);
+      assertThat(pipe.receiver.contentBytes()).as("outage at %d ms", downAtMs).isLessThan(420_000);
+    }
+  }
+
+  /** Starts the pipe with 320 kB in four files. */
+  private void startWithBacklog() throws IOException {
+    open(LIVE);
+    for (int file = 0; file < 4; file++) {
+      plant.noise(OVEN, 10_000);
+      site.edge.flush();
+    }
+    pipe.start();
+  }
+
+  @Test
   @Tag("essential")
   void theFirstReportAfterARestartShowsTheLag() throws Exception {
     open(MOBILE, IN_ORDER);

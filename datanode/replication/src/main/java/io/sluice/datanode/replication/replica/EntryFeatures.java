@@ -87,13 +87,19 @@ public final class EntryFeatures {
     if (entry instanceof LogEntry.LoadDeletion load && load.late()) {
       return Optional.of(Feature.DELIVERY_RECORDS);
     }
-    if (entry instanceof LogEntry.ChangeDeferrals deferrals
-        && (deferrals.change() instanceof Deferral.DeferHistory
-            || deferrals.change() instanceof Deferral.Divide)) {
+    return entry instanceof LogEntry.ChangeDeferrals deferrals
+        ? ofChange(deferrals.change())
+        : Optional.empty();
+  }
+
+  private static Optional<Feature> ofChange(Deferral change) {
+    if (change instanceof Deferral.DeferHistory || change instanceof Deferral.Divide) {
       return Optional.of(Feature.DIVISIBLE_BACKLOGS);
     }
-    if (entry instanceof LogEntry.ChangeDeferrals deferrals
-        && deferrals.change() instanceof Deferral.Defer defer
+    if (change instanceof Deferral.Defer defer && defer.hasUnconfirmed()) {
+      return Optional.of(Feature.UNCONFIRMED_SLICES);
+    }
+    if (change instanceof Deferral.Defer defer
         && defer.classes().contains(PriorityClass.PROGRESS)) {
       return Optional.of(Feature.HELD_VALUES);
     }

@@ -55,6 +55,17 @@ class EntryFeaturesTest {
   }
 
   @Test
+  void onlyADeferralWithUnconfirmedChangesetsWaitsForLevel6() {
+    var cluster = new ClusterFeatures(5, List.of());
+    var confirmed = new LogEntry.ChangeDeferrals(1, new Deferral.Defer(9, 9, 9, List.of(), false));
+    var unconfirmed =
+        new LogEntry.ChangeDeferrals(1, new Deferral.Defer(9, 9, 8, List.of(), false));
+    assertThat(EntryFeatures.rejection(confirmed, cluster)).isEmpty();
+    assertThat(EntryFeatures.rejection(unconfirmed, cluster)).isPresent();
+    assertThat(EntryFeatures.rejection(unconfirmed, ClusterFeatures.ALL)).isEmpty();
+  }
+
+  @Test
   void noNewVariantInheritsTheLevelOfItsEntry() {
     assertThat(
             Stream.of(Deferral.class, PropertyChange.class)
