@@ -50,12 +50,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.openqa.selenium.Keys;
 
 /** Writes to a node in nanoseconds through each client protocol, and reads the exact timestamps. */
 @Timeout(300)
 @Tag("input")
+@ExtendWith(HostInterfaces.Stable.class)
 class PrecisionDoorsIT {
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 

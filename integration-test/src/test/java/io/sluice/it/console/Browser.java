@@ -24,7 +24,10 @@ import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.remote.RemoteWebDriver;
 
-/** Headless Chromium from the PATH. Every action waits until the page allows it. */
+/**
+ * Headless Chromium from the PATH. Every action waits until the page allows it. A test class that
+ * uses it needs the extension {@link io.sluice.it.HostInterfaces.Stable}.
+ */
 public final class Browser implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(45);
 

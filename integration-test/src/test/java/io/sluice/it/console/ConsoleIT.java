@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.net.FreePorts;
+import io.sluice.it.HostInterfaces;
 import io.sluice.it.TestClusters;
 import io.sluice.tools.demo.LiveFleet;
 import java.io.PrintWriter;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestClassOrder;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @TestClassOrder(ClassOrderer.OrderAnnotation.class)
 @Tag("fleet")
+@ExtendWith(HostInterfaces.Stable.class)
 class ConsoleIT {
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 

@@ -1,5 +1,6 @@
 package io.sluice.it.containers;
 
+import io.sluice.it.HostInterfaces;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -14,5 +15,5 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("containers")
-@ExtendWith(EngineAnswers.class)
+@ExtendWith({EngineAnswers.class, HostInterfaces.Changing.class})
 @interface NeedsEngine {}
