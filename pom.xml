@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.sluice</groupId>
   <artifactId>sluice-parent</artifactId>
-  <version>0.6.0</version>
+  <version>0.7.0</version>
   <packaging>pom</packaging>
   <name>Sluice</name>
   <description>A time-series cluster that moves data from edge to cloud and never loses a point on the way.</description>

@@ -8,7 +8,7 @@ import java.util.List;
 public final class FeatureLevels {
   /** The version that introduced each level, starting with level 1. */
   private static final List<String> VERSIONS =
-      List.of("0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0");
+      List.of("0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0");
 
   /** Stands for the level of a node that has not answered yet. */
   public static final int UNKNOWN = 0;

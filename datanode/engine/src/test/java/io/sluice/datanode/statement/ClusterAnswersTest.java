@@ -61,7 +61,7 @@ class ClusterAnswersTest extends ExecutedStatements {
         .hasLineCount(2)
         .contains("|       1|DataRegion|Unknown|root.vehicle|         5000|");
     assertThat(ask("SHOW REGIONS OF DATABASE root.other")).hasLineCount(1);
-    assertThat(ask("SHOW VERSION")).startsWith("|Version|BuildInfo|\n").contains("0.6.0");
+    assertThat(ask("SHOW VERSION")).startsWith("|Version|BuildInfo|\n").contains("0.7.0");
   }
 
   @Test
