@@ -461,6 +461,6 @@ class FrameBytesTest {
     page.assertNoOtherKindIsRead(
         type -> FrameBody.read(type, new DataInputStream(new ByteArrayInputStream(new byte[64]))),
         "unknown frame type");
-    page.assertVersions(Opening.VERSION_6, 79, Opening.VERSION);
+    page.assertVersions(Opening.VERSION_7, 85, Opening.VERSION);
   }
 }

@@ -528,6 +528,6 @@ class LogEntryBytesTest {
     }
     page.assertNoOtherKindIsRead(
         kind -> EntryBodyReader.read(kind, ByteBuffer.allocate(64)), "of unknown kind");
-    page.assertVersions(5, 39, FeatureLevels.SUPPORTED);
+    page.assertVersions(6, 43, FeatureLevels.SUPPORTED);
   }
 }

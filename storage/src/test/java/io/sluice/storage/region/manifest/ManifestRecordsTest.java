@@ -109,6 +109,6 @@ class ManifestRecordsTest {
     page.assertNoOtherKindIsRead(
         kind -> ManifestRecords.read(ByteBuffer.allocate(64).put(0, kind.byteValue()), FILES),
         "record of unknown kind");
-    page.assertVersions(5, 38, FeatureLevels.SUPPORTED);
+    page.assertVersions(6, 39, FeatureLevels.SUPPORTED);
   }
 }
