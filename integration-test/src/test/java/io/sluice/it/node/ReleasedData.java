@@ -10,6 +10,8 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.awaitility.core.ThrowingRunnable;
@@ -21,19 +23,19 @@ final class ReleasedData {
   /** Starts a standalone node of this build on the data in an archive among the resources. */
   static LocalNode start(TestClusters clusters, String resource) throws Exception {
     LocalNode node = clusters.named("defaultCluster").addStandalone();
-    unpack(resource, node);
+    unpack(resource, node.home());
     node.start();
     return node;
   }
 
-  /** Extracts an archive among the resources into the home directory of a node. */
-  static void unpack(String resource, LocalNode node) throws Exception {
-    Path archive = Files.createDirectories(node.home()).resolve(resource);
+  /** Extracts an archive among the resources into a directory. */
+  static void unpack(String resource, Path directory) throws Exception {
+    Path archive = Files.createDirectories(directory).resolve(resource);
     try (InputStream in = ReleasedData.class.getResourceAsStream(resource)) {
       Files.copy(in, archive);
     }
     Process tar =
-        new ProcessBuilder("tar", "xzf", archive.toString(), "-C", node.home().toString())
+        new ProcessBuilder("tar", "xzf", archive.toString(), "-C", directory.toString())
             .inheritIO()
             .start();
     assertThat(tar.waitFor()).isZero();
@@ -48,8 +50,12 @@ final class ReleasedData {
    */
   static Map<String, String> points(Sql sql, long origin) throws Exception {
     Map<String, String> series = new TreeMap<>();
-    for (String point : sql.points("SELECT ** FROM root")) {
-      String[] fields = point.split(" ", -1);
+    List<String[]> points =
+        sql.points("SELECT ** FROM root").stream()
+            .map(point -> point.split(" ", 4))
+            .sorted(Comparator.comparingLong(fields -> Long.parseLong(fields[1])))
+            .toList();
+    for (String[] fields : points) {
       long time = Long.parseLong(fields[1]) - origin;
       series.merge(fields[0], time + "=" + fields[3], (earlier, later) -> earlier + " " + later);
     }

@@ -71,8 +71,8 @@ class Version040DataIT {
   private void unpack(String name) throws Exception {
     cloud = CLUSTERS.named(name + "-cloud").addStandalone();
     edge = CLUSTERS.named(name + "-edge").addStandalone();
-    ReleasedData.unpack("data-of-0.4.0-cloud.tar.gz", cloud);
-    ReleasedData.unpack("data-of-0.4.0-edge.tar.gz", edge);
+    ReleasedData.unpack("data-of-0.4.0-cloud.tar.gz", cloud.home());
+    ReleasedData.unpack("data-of-0.4.0-edge.tar.gz", edge.home());
   }
 
   private void start() throws Exception {
@@ -129,6 +129,11 @@ class Version040DataIT {
 
   /** Lifts the budget from the cloud, and then sends everything again through a new pipe. */
   private void assertPipeContinues(String oven, String summary) throws Exception {
+    Map<String, String> expected;
+    try (Sql sql = atCloud()) {
+      expected = points(sql);
+    }
+    expected.putAll(Map.of(OVEN_IN_CLOUD, oven, SUMMARY, summary));
     try (Sql sql = Sql.at(edge)) {
       sql.run("ALTER PIPESINK cloud (port=" + cloud.port("dn_rpc_port") + ")");
     }
@@ -138,10 +143,7 @@ class Version040DataIT {
     try (Sql sender = Sql.at(edge);
         Sql receiver = atCloud()) {
       receiver.run("ALTER SENDERS 'site*' SET byte_budget=''");
-      eventually(
-          () ->
-              assertThat(points(receiver))
-                  .contains(entry(OVEN_IN_CLOUD, oven), entry(SUMMARY, summary)));
+      eventually(() -> assertThat(points(receiver)).isEqualTo(expected));
 
       sender.run(
           "DROP PIPE to_cloud",

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -118,8 +119,8 @@ class Version050DataIT {
   private void unpack(String name) throws Exception {
     cloud = CLUSTERS.named(name + "-cloud").addStandalone();
     edge = CLUSTERS.named(name + "-edge").addStandalone();
-    ReleasedData.unpack("data-of-0.5.0-cloud.tar.gz", cloud);
-    ReleasedData.unpack("data-of-0.5.0-edge.tar.gz", edge);
+    ReleasedData.unpack("data-of-0.5.0-cloud.tar.gz", cloud.home());
+    ReleasedData.unpack("data-of-0.5.0-edge.tar.gz", edge.home());
     repository =
         Files.move(
             cloud.home().resolve("repository"), CLUSTERS.folder().resolve(name + "-repository"));
@@ -180,14 +181,25 @@ class Version050DataIT {
     // The stored certificate expires. At its start, an edge renews it at the sink's address.
     edge.kill9();
     edge.start();
-    try (Sql sql = atCloud()) {
+    try (Sql sender = Sql.at(edge);
+        Sql sql = atCloud()) {
       eventually(
-          () ->
-              assertThat(points(sql))
-                  .contains(
-                      entry(OVEN, "1=1.5 2=2.5 3=3.5 4=4.5"),
-                      entry("root.site17.line.plc.Press.Force", FORCE),
-                      entry("root.site17.summary.meter.total", "0=7.0")));
+          () -> {
+            // The collector adds points at the current time, so the edge supplies those.
+            Map<String, String> expected = new TreeMap<>();
+            points(sender)
+                .forEach(
+                    (path, all) -> expected.put(path.replaceFirst("root", "root.site17"), all));
+            expected.put(OVEN, "1=1.5 2=2.5 3=3.5 4=4.5");
+            Map<String, String> received = points(sql);
+            received.remove("root.own.d.s");
+            assertThat(received)
+                .isEqualTo(expected)
+                .contains(
+                    entry("root.site17.line.meter.flow", "1=1.0 2=2.0 3=4.0"),
+                    entry("root.site17.line.plc.Press.Force", FORCE),
+                    entry("root.site17.summary.meter.total", "0=7.0"));
+          });
       eventually(
           () -> {
             sql.run("START BACKUP");
