@@ -124,7 +124,7 @@ class ReferenceTest {
   private static String row(Parameter<?> parameter) {
     return Stream.of(
             "`" + parameter.key() + "`",
-            parameter.shippedText().isEmpty() ? "empty" : "`" + parameter.shippedText() + "`",
+            parameter.defaultText().isEmpty() ? "empty" : "`" + parameter.defaultText() + "`",
             escaped(parameter.type().range()),
             parameter.reload() == Parameter.Reload.AT_LOAD_CONFIGURATION ? "yes" : "no",
             escaped(parameter.meaning()))

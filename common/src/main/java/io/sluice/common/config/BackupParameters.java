@@ -62,7 +62,6 @@ public final class BackupParameters {
         Parameter.ConfFile.COMMON,
         type,
         defaultText,
-        defaultText,
         Parameter.Reload.AT_LOAD_CONFIGURATION,
         meaning);
   }

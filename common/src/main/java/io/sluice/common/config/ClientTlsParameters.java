@@ -87,7 +87,6 @@ public final class ClientTlsParameters {
 
   private static <T> Parameter<T> reloaded(
       String key, Parameter.ValueType<T> type, String defaultText, String meaning) {
-    return new Parameter<>(
-        key, COMMON, type, defaultText, defaultText, AT_LOAD_CONFIGURATION, meaning);
+    return new Parameter<>(key, COMMON, type, defaultText, AT_LOAD_CONFIGURATION, meaning);
   }
 }

@@ -36,7 +36,6 @@ public final class InferenceParameters {
         COMMON,
         Parameter.oneOf(types),
         defaultType,
-        defaultType,
         AT_RESTART,
         "Type that an INSERT without one gives a new series, for " + values + ".");
   }

@@ -22,10 +22,6 @@ final class IotdbSettings {
           "dn_seed_config_node",
           Parameters.DN_TARGETS);
 
-  /** Keys that the shipped files of every IoTDB version set, and those of Sluice do not. */
-  private static final Set<String> TYPICAL_KEYS =
-      Set.of("dn_mpp_data_exchange_port", "dn_schema_region_consensus_port");
-
   private static final String UNLIMITED = "-\\d+|" + Long.MAX_VALUE;
   private static final String NO_TTL = "data does not expire until you run SET TTL";
   private static final String FIRST_LEVEL =
@@ -70,7 +66,6 @@ final class IotdbSettings {
               "LOAD reads from any directory except those of the node"));
 
   private final Set<String> unsupported = new TreeSet<>();
-  private boolean fromIotdb;
 
   /**
    * A key of which Sluice implements only some values.
@@ -91,7 +86,6 @@ final class IotdbSettings {
    * @return whether the key is known, so that it needs no other warning
    */
   boolean examine(String key, String value, Object source) {
-    fromIotdb |= TYPICAL_KEYS.contains(key);
     Optional<Restriction> restriction =
         RESTRICTIONS.stream().filter(one -> one.key().equals(key)).findFirst();
     if (restriction.isPresent()
@@ -111,11 +105,6 @@ final class IotdbSettings {
   /** Returns a line for each setting that would change the meaning of data or the access to it. */
   List<String> unsupported() {
     return new ArrayList<>(unsupported);
-  }
-
-  /** Returns whether the files were written for IoTDB. */
-  boolean fromIotdb() {
-    return fromIotdb;
   }
 
   /** Replaces the values that are valid only in IoTDB. */

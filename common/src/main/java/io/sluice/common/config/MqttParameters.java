@@ -136,6 +136,6 @@ public final class MqttParameters {
 
   private static <T> Parameter<T> of(
       String key, Parameter.ValueType<T> type, String defaultText, String meaning) {
-    return new Parameter<>(key, COMMON, type, defaultText, defaultText, AT_RESTART, meaning);
+    return new Parameter<>(key, COMMON, type, defaultText, AT_RESTART, meaning);
   }
 }

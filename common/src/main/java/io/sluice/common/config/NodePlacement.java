@@ -65,11 +65,7 @@ record NodePlacement(
       return;
     }
     Map<Parameter<?>, String> values = new HashMap<>(fromSystemFile);
-    values
-        .keySet()
-        .removeIf(
-            key ->
-                !parameters.contains(key) && !key.equals(Parameters.NEW_USERS_HAVE_ALL_PRIVILEGES));
+    values.keySet().retainAll(parameters);
     Path file = directory.resolve(SAVED_FILE);
     // A first start that failed may have left other values.
     if (!values.isEmpty() || Files.exists(file)) {

@@ -52,6 +52,6 @@ public final class NodeTlsParameters {
 
   private static Parameter<String> atRestart(
       String key, Parameter.ValueType<String> type, String defaultText, String meaning) {
-    return new Parameter<>(key, COMMON, type, defaultText, defaultText, AT_RESTART, meaning);
+    return new Parameter<>(key, COMMON, type, defaultText, AT_RESTART, meaning);
   }
 }

@@ -11,8 +11,6 @@ import java.util.function.Function;
  * @param file where it is set
  * @param type what its text means
  * @param defaultText used when no file sets it
- * @param shippedText what a new file has; another than the default where that keeps an earlier
- *     release's behaviour for older files
  * @param reload whether LOAD CONFIGURATION re-reads it; the others need a restart
  * @param meaning what an operator reads above it in the file, plain text
  */
@@ -21,7 +19,6 @@ public record Parameter<T>(
     ConfFile file,
     ValueType<T> type,
     String defaultText,
-    String shippedText,
     Reload reload,
     String meaning) {
 

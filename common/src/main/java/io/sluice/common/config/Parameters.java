@@ -145,16 +145,23 @@ public final class Parameters {
           "At the cloud, whether all senders and joins must wait. restore --closed sets it as SET CONFIGURATION does, which overrides this file.");
   public static final Parameter<Boolean> NEW_USERS_HAVE_ALL_PRIVILEGES =
       listed(
-          new Parameter<>(
-              "new_users_have_all_privileges",
-              COMMON,
-              Parameter.flag(),
-              "true",
-              "false",
-              AT_LOAD_CONFIGURATION,
-              "If true, a new user has all privileges except those for managing users and"
-                  + " roles. If false, a new user has no privileges until they are granted. If"
-                  + " this line is missing, the value is true, as in version 0.1.0."));
+          "new_users_have_all_privileges",
+          COMMON,
+          Parameter.flag(),
+          "false",
+          AT_LOAD_CONFIGURATION,
+          "If true, a new user has all privileges except those for managing users and"
+              + " roles. If false, a new user has no privileges until they are granted.");
+
+  public static final Parameter<String> METRICS_TOKEN_FILE =
+      listed(
+          "metrics_token_file",
+          COMMON,
+          Parameter.text("a file"),
+          "",
+          AT_RESTART,
+          "A file with the bearer token that other hosts must send to read /metrics. If empty,"
+              + " only this machine can read the metrics.");
   public static final Parameter<Long> MEMTABLE_BYTES =
       listed(
           "memtable_size_threshold",
@@ -572,10 +579,7 @@ public final class Parameters {
       String defaultText,
       Parameter.Reload reload,
       String meaning) {
-    return listed(new Parameter<>(key, file, type, defaultText, defaultText, reload, meaning));
-  }
-
-  private static <T> Parameter<T> listed(Parameter<T> parameter) {
+    var parameter = new Parameter<>(key, file, type, defaultText, reload, meaning);
     LISTED.add(parameter);
     return parameter;
   }

@@ -43,6 +43,6 @@ public final class RestParameters {
 
   private static <T> Parameter<T> parameter(
       String key, Parameter.ValueType<T> type, String defaultText, String meaning) {
-    return new Parameter<>(key, DATANODE, type, defaultText, defaultText, AT_RESTART, meaning);
+    return new Parameter<>(key, DATANODE, type, defaultText, AT_RESTART, meaning);
   }
 }

@@ -80,16 +80,6 @@ public final class Settings {
     ignored.addAll(0, iotdb.unsupported());
     for (Parameter<?> parameter : Parameters.ALL) {
       String text = texts.getOrDefault(parameter, parameter.defaultText());
-      if (!texts.containsKey(parameter)
-          && !parameter.shippedText().equals(parameter.defaultText())) {
-        warnings.add(
-            "%s is not set in %s: it is %s, as in version 0.1.0; new files have %s"
-                .formatted(
-                    parameter.key(),
-                    folder.resolve(parameter.file().fileName()),
-                    parameter.defaultText(),
-                    parameter.shippedText()));
-      }
       parameter.problem(text).ifPresent(errors::add);
     }
     if (!errors.isEmpty()) {

@@ -1,7 +1,6 @@
 package io.sluice.common.config;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -34,18 +33,12 @@ final class SystemFile {
       throws IOException {
     Map<Parameter<?>, String> inFile = PropertiesFile.read(path, iotdb, ignored);
     Map<Parameter<?>, String> values = new HashMap<>(inFile);
-    boolean exists = false;
     for (NodePlacement placement : new TreeMap<>(NodePlacement.OF_ROLE).values()) {
       Optional<Map<Parameter<?>, String>> saved = existingNode(placement, home, explicit, inFile);
       if (saved.isPresent()) {
         values.keySet().removeAll(placement.parameters());
         saved.get().forEach(values::putIfAbsent);
-        exists = true;
       }
-    }
-    if (!exists && (iotdb.fromIotdb() || Files.exists(path))) {
-      // As in IoTDB. The parameter's default is for the files of version 0.1.0.
-      values.putIfAbsent(Parameters.NEW_USERS_HAVE_ALL_PRIVILEGES, "false");
     }
     values.keySet().removeAll(explicit.keySet());
     inFile.forEach(

@@ -29,19 +29,17 @@ class ConfFilesTest {
   }
 
   @Test
-  void theFilesAsShippedAreTheDefaultsButWhereItIsSaid() throws Exception {
+  void theFilesAsShippedAreTheDefaults() throws Exception {
     Settings shipped = Settings.read(CONF, Path.of(""), java.util.Map.of());
     assertThat(shipped.warnings()).isEmpty();
     for (Parameter<?> parameter : Parameters.ALL) {
-      assertThat(shipped.text(parameter)).as(parameter.key()).isEqualTo(parameter.shippedText());
+      assertThat(shipped.text(parameter)).as(parameter.key()).isEqualTo(parameter.defaultText());
     }
   }
 
   private static String render(Parameter.ConfFile file) {
     StringBuilder text = new StringBuilder();
-    text.append(
-        "# Sluice configuration. The values are the defaults, unless a comment says otherwise."
-            + " Relative paths are\n");
+    text.append("# Sluice configuration. The values are the defaults." + " Relative paths are\n");
     text.append(
         "# resolved against the node's home directory. The environment variable SLUICE_<key>"
             + " overrides a value.\n");
@@ -51,7 +49,7 @@ class ConfFilesTest {
         comment(text, parameter.meaning());
         comment(text, "Datatype: " + parameter.type().name() + ", " + parameter.type().range());
         comment(text, "Effective: " + parameter.reload().text());
-        text.append(parameter.key()).append('=').append(parameter.shippedText()).append("\n");
+        text.append(parameter.key()).append('=').append(parameter.defaultText()).append("\n");
       }
     }
     return text.toString();

@@ -93,24 +93,11 @@ class IotdbConfigurationTest {
   }
 
   @Test
-  void newUsersOfANewNodeHaveNoPrivilegesAsInIotdb() throws Exception {
-    write(DATANODE, "dn_mpp_data_exchange_port=10740");
-    assertThat(start().get(Parameters.NEW_USERS_HAVE_ALL_PRIVILEGES)).isFalse();
-    assertThat(start().get(Parameters.NEW_USERS_HAVE_ALL_PRIVILEGES)).isFalse();
-    write(SystemFile.NAME, "new_users_have_all_privileges=true");
-    assertThat(start().get(Parameters.NEW_USERS_HAVE_ALL_PRIVILEGES)).isTrue();
-  }
-
-  @Test
-  void theSystemFileAloneShowsThatTheConfigurationIsFromIotdb() throws Exception {
-    write(SystemFile.NAME, "cluster_name=plant");
-    assertThat(start().get(Parameters.NEW_USERS_HAVE_ALL_PRIVILEGES)).isFalse();
-  }
-
-  @Test
-  void anExistingNodeKeepsThePrivilegesOfNewUsers() throws Exception {
+  void newUsersOfAnExistingNodeHaveNoPrivilegesUnlessAFileSaysSo() throws Exception {
     start();
     write(DATANODE, "dn_mpp_data_exchange_port=10740");
+    assertThat(start().get(Parameters.NEW_USERS_HAVE_ALL_PRIVILEGES)).isFalse();
+    write(SystemFile.NAME, "new_users_have_all_privileges=true");
     assertThat(start().get(Parameters.NEW_USERS_HAVE_ALL_PRIVILEGES)).isTrue();
   }
 

@@ -40,14 +40,11 @@ class SettingsTest {
   }
 
   @Test
-  void filesOfAnEarlierReleaseKeepWhatItDidAndSayWhatIsNew() throws Exception {
+  void newUsersHaveNoPrivilegesWithAPartialConfiguration() throws Exception {
     Files.createFile(folder.resolve("iotdb-common.properties"));
     Settings settings = Settings.read(folder, folder, Map.of());
-    assertThat(settings.get(Parameters.NEW_USERS_HAVE_ALL_PRIVILEGES)).isTrue();
-    assertThat(settings.warnings())
-        .singleElement()
-        .asString()
-        .contains("new_users_have_all_privileges is not set in", "it is true", "false");
+    assertThat(settings.get(Parameters.NEW_USERS_HAVE_ALL_PRIVILEGES)).isFalse();
+    assertThat(settings.warnings()).isEmpty();
   }
 
   /** Written with an editor that saves in the machine's own encoding. */

@@ -97,7 +97,7 @@ final class SenderLists {
     for (int i = 1; i < KEPT.size(); i++) {
       Parameter<?> parameter = KEPT.get(i);
       if (!before.get(i).equals(restored.text(parameter))
-          && !before.get(i).equals(parameter.shippedText())) {
+          && !before.get(i).equals(parameter.defaultText())) {
         out.println(
             "WARNING: %s returns from '%s' to '%s'. Set it again if the change locked out a sender."
                 .formatted(parameter.key(), before.get(i), restored.text(parameter)));

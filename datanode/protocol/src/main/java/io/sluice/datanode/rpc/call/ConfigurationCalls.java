@@ -38,7 +38,7 @@ final class ConfigurationCalls {
           .append("\n# effectiveMode: ")
           .append(restart ? "restart" : "hot_reload")
           .append('\n')
-          .append(line(parameter.key(), parameter.shippedText()))
+          .append(line(parameter.key(), parameter.defaultText()))
           .append('\n');
     }
     return new TShowConfigurationTemplateResp(Answers.success(), text.toString());
