@@ -2,6 +2,7 @@ package io.sluice.common.node;
 
 import io.sluice.common.config.Settings;
 import io.sluice.common.config.SettingsException;
+import io.sluice.common.net.NodeTls;
 import io.sluice.common.net.PortCheck;
 import java.io.IOException;
 import java.util.List;
@@ -44,6 +45,16 @@ public interface NodeRole {
    * nothing, and the node may be running.
    */
   void dryRun(Settings settings, PortCheck.Rule ports) throws IOException, SettingsException;
+
+  /**
+   * Returns the sensors and edges of an earlier release that the defaults of this one could lock
+   * out. Each text names who is affected and the step that prevents it. Changes nothing, and the
+   * node may be running.
+   */
+  default List<String> lockouts(Settings settings, NodeTls tls)
+      throws IOException, SettingsException {
+    return List.of();
+  }
 
   /**
    * Starts it and returns when it serves.
