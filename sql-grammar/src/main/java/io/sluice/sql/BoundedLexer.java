@@ -35,6 +35,8 @@ final class BoundedLexer extends SqlLexer {
 
   @Override
   public Token nextToken() {
+    // ANTLR remembers that it has reached the end, although Products may have moved back since.
+    _hitEOF = _input.LA(1) == CharStream.EOF;
     Token token = products.parted(super.nextToken());
     if (token.getType() == LPAREN && ++depth > DEPTH_MAX) {
       throw refusal(token, "parentheses are nested more than " + DEPTH_MAX + " levels deep");
