@@ -8,7 +8,7 @@ ENV LANG=C.UTF-8 PATH=/opt/sluice:$PATH
 COPY docker/target/dist /opt/sluice
 RUN chmod 755 /opt/sluice/sluice \
  && (getent passwd sluice >/dev/null || useradd --system --uid 990 --home-dir /var/lib/sluice sluice) \
- && mkdir -p /var/lib/sluice && chown sluice /var/lib/sluice \
+ && install -d -o sluice -m 700 /var/lib/sluice \
  && (/opt/sluice/sluice archive || echo "no class archive: starts take longer") \
  && rm -rf /tmp/sluice-* /tmp/hsperfdata_*
 COPY docker/entrypoint.sh /opt/sluice/

@@ -2,8 +2,12 @@ package io.sluice.cli.shell;
 
 import io.sluice.cli.statement.StatementSplitter;
 import io.sluice.cli.statement.StatementText;
+import io.sluice.common.file.DurableFiles;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,13 +62,28 @@ public final class InteractiveShell {
                     }
                   }
                 })
-            .variable(LineReader.HISTORY_FILE, historyFile)
+            .variable(LineReader.HISTORY_FILE, privateOrNull(historyFile))
             .variable(LineReader.HISTORY_SIZE, HISTORY_LINES_MAX)
             .variable(LineReader.HISTORY_FILE_SIZE, HISTORY_LINES_MAX)
             .variable(LineReader.SECONDARY_PROMPT_PATTERN, PROMPT_MORE)
             .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
             .build();
     terminal.handle(Terminal.Signal.INT, signal -> runner.interrupt());
+  }
+
+  /** Statements contain data, so a history that cannot be made private is not saved. */
+  private static Path privateOrNull(Path file) {
+    try {
+      if (Files.exists(file) && !Files.isRegularFile(file)) {
+        // A link to /dev/null turns the history off.
+        return null;
+      }
+      Files.write(file, new byte[0], StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+      DurableFiles.closeToOthers(file);
+      return file;
+    } catch (IOException e) {
+      return null;
+    }
   }
 
   /** Returns when the user leaves; errors are printed and do not end it. */

@@ -8,7 +8,9 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.impl.DumbTerminal;
@@ -59,6 +61,18 @@ class InteractiveShellTest {
         .contains(
             "+----+\n|Name|\n+----+\n|   p|\n+----+\nTotal line number = 1\nIt costs 0.000s\n");
     assertThat(folder.resolve("history")).content().contains("SHOW PIPES;");
+  }
+
+  @Test
+  void theHistoryOfAnEarlierVersionBecomesPrivate() throws IOException {
+    Path history = Files.writeString(folder.resolve("history"), "1700000000000:FLUSH;\n");
+    Files.setPosixFilePermissions(history, PosixFilePermissions.fromString("rw-r--r--"));
+
+    type("LIST USER;\n");
+
+    assertThat(history).content().contains("FLUSH;", "LIST USER;");
+    assertThat(Files.getPosixFilePermissions(history))
+        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
   }
 
   @Test

@@ -48,7 +48,13 @@ public final class DurableFiles {
   /** Creates a directory if it is missing, and closes it to all users but its owner. */
   public static void makePrivate(Path directory) throws IOException {
     Files.createDirectories(directory);
-    Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
+    closeToOthers(directory);
+  }
+
+  /** Lets only its owner use a file or directory. */
+  public static void closeToOthers(Path path) throws IOException {
+    Files.setPosixFilePermissions(
+        path, PosixFilePermissions.fromString(Files.isDirectory(path) ? "rwx------" : "rw-------"));
   }
 
   /** Like {@link #replace}, for a file that only the owner of its directory may read. */

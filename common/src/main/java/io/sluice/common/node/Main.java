@@ -1,9 +1,8 @@
 package io.sluice.common.node;
 
-import io.sluice.common.config.Parameters;
+import io.sluice.common.config.PrivatePaths;
 import io.sluice.common.config.Settings;
 import io.sluice.common.config.SettingsException;
-import io.sluice.common.file.DurableFiles;
 import io.sluice.common.file.FileTrouble;
 import io.sluice.common.thread.Lane;
 import java.io.IOException;
@@ -83,10 +82,9 @@ public final class Main {
       reconfiguration =
           StartConfiguration.load(home(), roles, "run/native-" + String.join("-", roles));
       settings = reconfiguration.running();
+      PrivatePaths.close(settings, roles);
+      reconfiguration.onReloadOfFiles((fresh, dryRun) -> PrivatePaths.closeConfiguration(fresh));
       for (String role : roles) {
-        protectSecrets(
-            settings.folder(
-                role.equals("confignode") ? Parameters.CN_SYSTEM_DIR : Parameters.DN_SYNC_DIR));
         settings.savePlacement(role);
       }
     } catch (IOException | SettingsException e) {
@@ -174,17 +172,6 @@ public final class Main {
             .formatted(why, running.element().role);
     LOG.warn(warning);
     System.err.println("sluice: " + warning);
-  }
-
-  /** The metadata has the authority's key, and the pipe table has the credentials of sinks. */
-  private static void protectSecrets(Path directory) {
-    try {
-      DurableFiles.makePrivate(directory);
-    } catch (IOException e) {
-      // A volume may belong to another user, or have a file system without modes.
-      LOG.warn(
-          "Other users may be able to read the keys in {}: {}", directory, FileTrouble.textOf(e));
-    }
   }
 
   /** On a thread of its own: the calling thread may be one that the shutdown waits for. */
