@@ -5,6 +5,7 @@ global:
 rule_files: [/etc/sluice-monitoring/alerts.yml]
 scrape_configs:
   - job_name: sluice
+    authorization: {credentials_file: /run/secrets/metrics/token}
     static_configs:
       # The ConfigNode of a standalone node listens only on the container's loopback address.
       - labels: {cluster: edge}

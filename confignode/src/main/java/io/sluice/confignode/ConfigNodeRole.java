@@ -4,6 +4,7 @@ import io.sluice.common.config.HostPort;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
 import io.sluice.common.file.FileTrouble;
+import io.sluice.common.metrics.MetricsAccess;
 import io.sluice.common.metrics.MetricsEndpoint;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.net.PortCheck;
@@ -56,7 +57,8 @@ public final class ConfigNodeRole implements NodeRole {
       metrics =
           new MetricsEndpoint(
               settings.get(Parameters.CN_INTERNAL_ADDRESS),
-              settings.get(Parameters.CN_METRICS_PORT));
+              settings.get(Parameters.CN_METRICS_PORT),
+              MetricsAccess.of(settings));
       certificates.countDownIn(metrics.registry());
       var lastStop = new LastStop(settings.belowHome(""));
       lastStop.delete();

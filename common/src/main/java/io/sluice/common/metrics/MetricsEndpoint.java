@@ -26,6 +26,10 @@ import java.util.concurrent.Future;
 public final class MetricsEndpoint implements AutoCloseable {
   private static final int BACKLOG = 16;
   private static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
+  private static final String PLAIN_TEXT = "text/plain; charset=utf-8";
+  private static final String REFUSAL =
+      "Other hosts need a token to read the metrics. Set metrics_token_file at this node, and send"
+          + " the file's content in the header Authorization: Bearer TOKEN.\n";
 
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -39,7 +43,7 @@ public final class MetricsEndpoint implements AutoCloseable {
    * @param port 0: meters are kept, nothing is served
    * @throws IOException naming the address when it is taken
    */
-  public MetricsEndpoint(String host, int port) throws IOException {
+  public MetricsEndpoint(String host, int port, MetricsAccess access) throws IOException {
     new JvmMemoryMetrics().bindTo(registry);
     new JvmThreadMetrics().bindTo(registry);
     new ProcessorMetrics().bindTo(registry);
@@ -57,7 +61,7 @@ public final class MetricsEndpoint implements AutoCloseable {
     }
 
     server.setExecutor(new ExchangeThreads());
-    server.createContext("/metrics", exchange -> send(exchange, 200, CONTENT_TYPE, scrape()));
+    server.createContext("/metrics", exchange -> serveMetrics(exchange, access));
     server.createContext(
         "/ready",
         exchange -> {
@@ -65,10 +69,21 @@ public final class MetricsEndpoint implements AutoCloseable {
           send(
               exchange,
               answer.status(),
-              "text/plain; charset=utf-8",
+              PLAIN_TEXT,
               answer.text().getBytes(StandardCharsets.UTF_8));
         });
     server.start();
+  }
+
+  private void serveMetrics(HttpExchange exchange, MetricsAccess access) throws IOException {
+    if (access.admits(
+        exchange.getRemoteAddress().getAddress(),
+        exchange.getRequestHeaders().getFirst("Authorization"))) {
+      send(exchange, 200, CONTENT_TYPE, scrape());
+    } else {
+      exchange.getResponseHeaders().set("WWW-Authenticate", "Bearer");
+      send(exchange, 401, PLAIN_TEXT, REFUSAL.getBytes(StandardCharsets.UTF_8));
+    }
   }
 
   private static void send(HttpExchange exchange, int status, String type, byte[] page)

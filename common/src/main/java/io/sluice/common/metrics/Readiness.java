@@ -13,7 +13,10 @@ public final class Readiness {
   /** The HTTP response. */
   public record Answer(int status, String text) {}
 
-  /** Marks the end of the start. The node is ready from now on while the check finds nothing. */
+  /**
+   * Marks the end of the start. The node is ready from now on while the check finds nothing. Any
+   * host can read the check's text, so it must contain no names or addresses.
+   */
   public void started(Supplier<Optional<String>> check) {
     obstacle = check;
   }

@@ -3,15 +3,19 @@ package io.sluice.common.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.sluice.common.config.Settings;
 import io.sluice.common.net.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -24,9 +28,13 @@ class MetricsEndpointTest {
   private int port;
 
   @BeforeEach
-  void start() throws IOException {
+  void start(@TempDir Path home) throws Exception {
     port = FreePorts.reserve();
-    endpoint = new MetricsEndpoint(InetAddress.getLoopbackAddress().getHostAddress(), port);
+    endpoint =
+        new MetricsEndpoint(
+            InetAddress.getLoopbackAddress().getHostAddress(),
+            port,
+            MetricsAccess.of(Settings.read(home, home, Map.of())));
   }
 
   @AfterEach

@@ -3,6 +3,7 @@ package io.sluice.datanode;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
 import io.sluice.common.config.SettingsException;
+import io.sluice.common.metrics.MetricsAccess;
 import io.sluice.common.metrics.MetricsEndpoint;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.net.PortCheck;
@@ -64,7 +65,8 @@ final class NodeEnvironment {
         resources.add(
             new MetricsEndpoint(
                 settings.get(Parameters.DN_INTERNAL_ADDRESS),
-                settings.get(Parameters.DN_METRICS_PORT)));
+                settings.get(Parameters.DN_METRICS_PORT),
+                MetricsAccess.of(settings)));
     clusterCertificates.countDownIn(metrics.registry());
     checks = resources.addLane("node-checks");
   }
