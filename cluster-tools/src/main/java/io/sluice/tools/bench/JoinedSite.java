@@ -119,6 +119,7 @@ final class JoinedSite implements AutoCloseable {
                     .redirectError(brokerLog().toFile())
                     .start());
         edge.set("mqtt_broker_url", "mqtt://127.0.0.1:" + INPUT_PORT);
+        edge.set("mqtt_broker_topics", String.join("/#,", load.databases()) + "/#");
       }
       case OPCUA, OPCUA_INDIVIDUAL, OPCUA_LARGE -> {}
       default -> {

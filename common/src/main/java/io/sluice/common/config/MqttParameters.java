@@ -63,7 +63,7 @@ public final class MqttParameters {
           Parameter.flag(),
           "false",
           "Whether a message may write only below mqtt_path_prefix and the path of its own topic,"
-              + " whatever its format. The access rules of a broker then also protect the series.");
+              + " whatever its format. A subscription to a broker that writes as root is always confined.");
 
   public static final Parameter<Optional<BrokerUrl>> BROKER_URL =
       of(
@@ -83,7 +83,8 @@ public final class MqttParameters {
           "mqtt_broker_topics",
           Parameter.requiredText("topic filters, separated by commas"),
           "#",
-          "The topics whose messages the DataNode receives from the broker and stores.");
+          "The topics whose messages the DataNode receives from the broker and stores. To write as root,"
+              + " a filter that begins with a wildcard needs a mqtt_path_prefix below root.");
   public static final Parameter<String> BROKER_CLIENT_ID =
       of(
           "mqtt_broker_client_id",

@@ -6,6 +6,7 @@ import io.sluice.common.config.SettingsException;
 import io.sluice.common.file.FileTrouble;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.WallClock;
+import io.sluice.datanode.mqtt.WriteScope;
 import io.sluice.datanode.mqtt.payload.Payload;
 import io.sluice.datanode.mqtt.payload.PayloadParser;
 import io.sluice.datanode.mqtt.rule.Rule;
@@ -19,7 +20,12 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -31,6 +37,8 @@ import java.util.function.Consumer;
 public final class MqttDryRun {
   /** Stands for the time of arrival, which only a real message has. */
   private static final long ARRIVAL = Long.MIN_VALUE;
+
+  private record Report(List<String> lines, boolean accepted) {}
 
   private MqttDryRun() {}
 
@@ -63,7 +71,42 @@ public final class MqttDryRun {
     } else {
       out.accept(Files.exists(file) ? "No rule matches." : "There is no file " + file + ".");
     }
-    Payload payload = rule.ignored() ? null : read(settings, rules, topic, message);
+    Map<String, Report> reports = new LinkedHashMap<>();
+    for (Map.Entry<String, WriteScope> source : sources(settings, topic).entrySet()) {
+      List<String> lines = new ArrayList<>();
+      Payload payload = read(settings, source.getValue(), rules, topic, message);
+      reports.put(source.getKey(), new Report(lines, report(payload, settings, lines::add)));
+    }
+    if (Set.copyOf(reports.values()).size() == 1) {
+      reports.values().iterator().next().lines().forEach(out);
+    } else {
+      reports.forEach(
+          (source, report) -> {
+            out.accept("From " + source + ":");
+            report.lines().forEach(line -> out.accept("  " + line));
+          });
+    }
+    return reports.values().stream().allMatch(Report::accepted);
+  }
+
+  /** Returns the ways in which the topic can reach the node, or else the one that rejects it. */
+  private static Map<String, WriteScope> sources(Settings settings, String topic)
+      throws IOException {
+    PayloadParser parser = MqttStartup.parserWithoutNode(settings);
+    Optional<WriteScope> broker =
+        MqttStartup.broker(settings, "sluice").map(options -> WriteScope.of(options, parser));
+    Map<String, WriteScope> sources = new LinkedHashMap<>();
+    if (broker.isEmpty()
+        || (settings.get(MqttParameters.ENABLED) && !SparkplugTopic.isSparkplug(topic))) {
+      sources.put("a client", WriteScope.ofUser(parser));
+    }
+    broker
+        .filter(scope -> sources.isEmpty() || scope.refusal(topic).isEmpty())
+        .ifPresent(scope -> sources.put("the broker", scope));
+    return sources;
+  }
+
+  private static boolean report(Payload payload, Settings settings, Consumer<String> out) {
     if (payload == null) {
       out.accept("The message is ignored.");
       return true;
@@ -82,13 +125,24 @@ public final class MqttDryRun {
   }
 
   /** Returns null if the message is ignored. */
-  private static Payload read(Settings settings, Rules rules, String topic, byte[] message)
-      throws IOException {
+  private static Payload read(
+      Settings settings, WriteScope scope, Rules rules, String topic, byte[] message) {
+    if (rules.match(topic).ignored()) {
+      return null;
+    }
+    Optional<String> refusal =
+        scope
+            .obstacle()
+            .map(obstacle -> "the node does not subscribe, because " + obstacle)
+            .or(() -> scope.refusal(topic));
+    if (refusal.isPresent()) {
+      return Payload.malformed(refusal.get());
+    }
     int bytesMax = settings.get(MqttParameters.MESSAGE_BYTES_MAX);
     if (message.length > bytesMax) {
       return Payload.malformed("the message exceeds mqtt_max_message_size=" + bytesMax);
     }
-    PayloadParser parser = MqttStartup.parserWithoutNode(settings);
+    PayloadParser parser = scope.parser();
     if (!SparkplugTopic.isSparkplug(topic)) {
       return parser.parse(topic, message, rules.match(topic).mapping(), () -> ARRIVAL);
     }

@@ -14,11 +14,14 @@ import io.sluice.datanode.lineprotocol.LineWriter;
 import io.sluice.datanode.mqtt.BrokerOptions;
 import io.sluice.datanode.mqtt.MqttOptions;
 import io.sluice.datanode.mqtt.MqttService;
+import io.sluice.datanode.mqtt.WriteScope;
 import io.sluice.datanode.mqtt.payload.PayloadParser;
 import io.sluice.datanode.mqtt.rule.Rules;
+import io.sluice.datanode.mqtt.rule.TopicFilter;
 import io.sluice.datanode.session.Sessions;
 import java.io.IOException;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -77,13 +80,6 @@ final class MqttStartup {
               node.certificates::port);
       LOG.info("Serving MQTT on port {}", port);
     }
-    if (broker.filter(options -> options.writeUser().equals("root")).isPresent()
-        && !settings.get(MqttParameters.CONFINED)) {
-      LOG.warn(
-          "The subscription to the MQTT broker writes as root, so every device that may publish"
-              + " there can overwrite any series. Set mqtt_confine_to_prefix=true, or set"
-              + " mqtt_broker_write_user to a user with fewer privileges.");
-    }
     if (broker.isPresent()) {
       service.subscribe(
           broker.get(),
@@ -100,6 +96,26 @@ final class MqttStartup {
     }
   }
 
+  /** Returns the steps without which an upgrade from 0.6.0 could stop or change a subscription. */
+  static List<String> lockouts(Settings settings) throws IOException {
+    Optional<BrokerOptions> broker = broker(settings, "sluice").filter(BrokerOptions::writesAsRoot);
+    if (broker.isEmpty()) {
+      return List.of();
+    } else if (WriteScope.of(broker.get(), parserWithoutNode(settings)).obstacle().isPresent()) {
+      return List.of(
+          "The MQTT subscription would stop, because it can write to any database as root. Set"
+              + " mqtt_broker_write_user to a user who may write its series, or narrow"
+              + " mqtt_broker_topics and set mqtt_confine_to_prefix=true.");
+    } else if (settings.get(MqttParameters.CONFINED)
+        || broker.get().filters().stream().allMatch(TopicFilter::isSparkplug)) {
+      return List.of();
+    }
+    return List.of(
+        "The MQTT subscription would be confined to its topics, which can reject IoTDB's JSON and"
+            + " move line protocol. Set mqtt_broker_write_user to a user who may write its series,"
+            + " or accept that with mqtt_confine_to_prefix=true.");
+  }
+
   static PayloadParser parserWithoutNode(Settings settings) throws IOException {
     return parser(
         settings,
@@ -110,8 +126,7 @@ final class MqttStartup {
             MonotonicClock.SYSTEM));
   }
 
-  private static Optional<BrokerOptions> broker(Settings settings, String clientId)
-      throws IOException {
+  static Optional<BrokerOptions> broker(Settings settings, String clientId) throws IOException {
     if (settings.isRehearsal()) {
       // It would take the session of the original, and acknowledge its messages.
       return Optional.empty();

@@ -61,6 +61,40 @@ class MqttDryRunTest {
     assertThat(run("stat/plug/POWER", "OFF")).isTrue();
   }
 
+  private void subscribe(String settings) throws Exception {
+    Files.writeString(
+        conf.resolve("iotdb-common.properties"), "mqtt_broker_url=mqtt://localhost\n" + settings);
+    out.setLength(0);
+  }
+
+  @Test
+  void appliesTheConfinementOfASubscription() throws Exception {
+    subscribe("");
+    assertThat(run("plant/a", "1")).isFalse();
+    assertThat(out).contains("the node does not subscribe");
+
+    subscribe("mqtt_path_prefix=root.site");
+    assertThat(run("plant/a", "m v=1")).isTrue();
+    assertThat(out).contains("root.site.plant.a.m.v");
+
+    subscribe("mqtt_broker_topics=plant/#");
+    assertThat(run("other/a", "1")).isFalse();
+    assertThat(out).contains("not in mqtt_broker_topics");
+  }
+
+  @Test
+  void namesTheSourcesOnlyIfTheyDiffer() throws Exception {
+    subscribe("mqtt_broker_topics=plant/#\nenable_mqtt_service=true");
+    assertThat(run("plant/a", "1")).isTrue();
+    assertThat(run("other/a", "1")).isTrue();
+    assertThat(out).doesNotContain("From ");
+
+    assertThat(run("plant/a", "m v=1")).isTrue();
+    assertThat(out)
+        .containsSubsequence(
+            "From a client:", "root.plant.m.v", "From the broker:", "root.plant.a.m.v");
+  }
+
   @Test
   void showsAMissingFileReplacedValuesAndRejections() throws Exception {
     assertThat(run("a/b", "[{\"ts\":1,\"v\":1},{\"ts\":1,\"v\":2}]")).isTrue();

@@ -50,6 +50,8 @@ class ConsoleIT {
             "true",
             "mqtt_port",
             ports.get(0).toString(),
+            "mqtt_broker_topics",
+            "plant/#",
             "mqtt_broker_url",
             "mqtt://127.0.0.1:" + ports.get(1));
     fleet =

@@ -76,7 +76,7 @@ class MqttIT {
                     "mqtt_broker_url",
                     "mqtts://127.0.0.1:" + ports.get(2),
                     "mqtt_broker_topics",
-                    "broker/#, spBv1.0/#, $share/sluice/other/+",
+                    "broker/#, spBv1.0/works/#, $share/sluice/other/+",
                     "enable_thrift_ssl",
                     "true",
                     "thrift_ssl_accept_plain_clients",

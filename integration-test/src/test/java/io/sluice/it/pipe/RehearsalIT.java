@@ -47,6 +47,8 @@ class RehearsalIT {
                       target.toString(),
                       "backup_key_file",
                       key,
+                      "mqtt_broker_topics",
+                      "plant/#",
                       "mqtt_broker_url",
                       "tcp://127.0.0.1:" + outside))
               .addStandalone();

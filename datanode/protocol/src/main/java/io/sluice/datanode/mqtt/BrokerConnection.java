@@ -161,7 +161,7 @@ final class BrokerConnection extends MqttConnection {
 
   @Override
   MessageWriter writer(SessionWriter target) {
-    return new MessageWriter(target, context, subscription.sparkplug());
+    return new MessageWriter(target, context, subscription.writeScope(), subscription.sparkplug());
   }
 
   /** Also acknowledges a rejected message, which would otherwise block all later ones. */

@@ -47,12 +47,22 @@ public record BrokerOptions(
                 new BrokerOptions(
                     url,
                     versions(settings.get(MqttParameters.BROKER_VERSION)),
-                    filters(settings.get(MqttParameters.BROKER_TOPICS)),
+                    topics(settings.get(MqttParameters.BROKER_TOPICS)),
                     clientId.isEmpty() ? defaultClientId : clientId,
                     new Account(
                         settings.get(MqttParameters.BROKER_USER),
                         settings.get(MqttParameters.BROKER_PASSWORD)),
                     settings.get(MqttParameters.WRITE_USER)));
+  }
+
+  /** Returns whether no privileges limit what the messages write. */
+  public boolean writesAsRoot() {
+    return writeUser.equals("root");
+  }
+
+  /** Returns the filters that the topics of the delivered messages match. */
+  public List<TopicFilter> filters() {
+    return topics.stream().map(TopicFilter::ofSubscription).toList();
   }
 
   private static List<MqttVersion> versions(String text) {
@@ -63,11 +73,11 @@ public record BrokerOptions(
     };
   }
 
-  private static List<String> filters(String text) {
+  private static List<String> topics(String text) {
     List<String> filters = Arrays.stream(text.split(",", -1)).map(String::strip).toList();
     for (String filter : filters) {
       try {
-        TopicFilter.parse(filter);
+        TopicFilter.ofSubscription(filter);
       } catch (IllegalArgumentException e) {
         throw new IllegalArgumentException("mqtt_broker_topics: " + e.getMessage(), e);
       }

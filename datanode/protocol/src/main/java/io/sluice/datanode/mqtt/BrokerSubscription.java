@@ -23,6 +23,7 @@ import io.sluice.datanode.session.Session;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -39,6 +40,7 @@ final class BrokerSubscription {
 
   private final MqttContext context;
   private final BrokerOptions options;
+  private final WriteScope writeScope;
   private final Supplier<SslContext> tls;
   private final MqttMetrics.Messages messages;
   private final RefusalLog logged;
@@ -72,6 +74,7 @@ final class BrokerSubscription {
     this.problems = problems;
     this.context = context;
     this.options = options;
+    this.writeScope = WriteScope.of(options, context.parser());
     this.tls = tls;
     this.messages = context.metrics().messages("broker");
     this.logged = new RefusalLog(context.clock());
@@ -81,8 +84,21 @@ final class BrokerSubscription {
     context.metrics().unresolvedValues(); // Registers it before its first increment.
   }
 
-  /** Begins a connection attempt. May be called on any thread. */
+  /**
+   * Begins to subscribe, unless the settings are unsafe. The node then stays disconnected, so that
+   * the broker queues the messages of its session. May be called on any thread.
+   */
   void start() {
+    Optional<String> obstacle = writeScope.obstacle();
+    if (obstacle.isPresent()) {
+      LOG.warn("Not subscribed to the MQTT broker {}: {}", options.url(), obstacle.get());
+      problems.report(ProblemCode.MQTT_BROKER, "not subscribed: " + obstacle.get());
+    } else {
+      attempt();
+    }
+  }
+
+  private void attempt() {
     context.threads().call(context.threads().logins(), this::prepare, this::connect);
   }
 
@@ -144,6 +160,10 @@ final class BrokerSubscription {
 
   MqttMetrics.Messages messages() {
     return messages;
+  }
+
+  WriteScope writeScope() {
+    return writeScope;
   }
 
   SparkplugHost sparkplug() {
@@ -245,9 +265,9 @@ final class BrokerSubscription {
 
   private void reconnectLater() {
     if (version > 0 && !context.threads().loop().isShuttingDown()) {
-      start();
+      attempt();
     } else if (!context.threads().loop().isShuttingDown()) {
-      context.threads().loop().schedule(this::start, reconnectMs, TimeUnit.MILLISECONDS);
+      context.threads().loop().schedule(this::attempt, reconnectMs, TimeUnit.MILLISECONDS);
       reconnectMs = RECONNECT.following(reconnectMs);
     }
   }

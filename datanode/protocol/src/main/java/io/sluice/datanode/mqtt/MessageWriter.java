@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +36,7 @@ final class MessageWriter {
 
   private final SessionWriter writer;
   private final MqttContext context;
+  private final WriteScope scope;
   private final Counter doubtful;
 
   /** Null for the connection of a client. */
@@ -53,9 +55,11 @@ final class MessageWriter {
     }
   }
 
-  MessageWriter(SessionWriter writer, MqttContext context, SparkplugHost sparkplug) {
+  MessageWriter(
+      SessionWriter writer, MqttContext context, WriteScope scope, SparkplugHost sparkplug) {
     this.writer = writer;
     this.context = context;
+    this.scope = scope;
     this.sparkplug = sparkplug;
     this.doubtful = context.metrics().doubtfulMessages();
   }
@@ -165,7 +169,9 @@ final class MessageWriter {
   private Parsed parse(Message message, SparkplugHost.Batch edgeNodes, HeapBudget.Lease lease)
       throws StatusException {
     boolean fromBroker = edgeNodes != null;
-    if (fromBroker && SparkplugTopic.isSparkplug(message.topic)) {
+    if (fromBroker
+        && SparkplugTopic.isSparkplug(message.topic)
+        && (message.silence || scope.refusal(message.topic).isEmpty())) {
       // A retained birth may be older than the one that is in force.
       SparkplugReader.Effect effect = message.retained ? null : read(message, edgeNodes, lease);
       return new Parsed(
@@ -178,7 +184,10 @@ final class MessageWriter {
   }
 
   private Payload read(Message message, Rule rule, HeapBudget.Lease lease) throws StatusException {
-    if (SparkplugTopic.isSparkplug(message.topic)) {
+    Optional<String> refusal = scope.refusal(message.topic);
+    if (refusal.isPresent()) {
+      return Payload.malformed(refusal.get());
+    } else if (SparkplugTopic.isSparkplug(message.topic)) {
       return Payload.malformed(
           "Sparkplug needs a broker. Publish to one, and subscribe to it with mqtt_broker_url");
     }
@@ -189,7 +198,7 @@ final class MessageWriter {
     if (unreadable != null) {
       return Payload.malformed(unreadable);
     }
-    return context
+    return scope
         .parser()
         .parse(
             message.topic,

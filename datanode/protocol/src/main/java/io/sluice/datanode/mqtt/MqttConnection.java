@@ -152,7 +152,7 @@ abstract class MqttConnection extends SimpleChannelInboundHandler<MqttMessage>
 
   /** Returns the writer of this connection's messages. */
   MessageWriter writer(SessionWriter target) {
-    return new MessageWriter(target, context, null);
+    return new MessageWriter(target, context, WriteScope.ofUser(context.parser()), null);
   }
 
   /** Sends PUBACK or PUBREC. MQTT 3.1.1 omits the reason code and the properties. */

@@ -6,6 +6,7 @@ import static io.netty.handler.codec.mqtt.MqttMessageType.SUBSCRIBE;
 import static io.sluice.datanode.mqtt.MqttPeer.duplicate;
 import static io.sluice.datanode.mqtt.MqttPeer.message;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.mqtt.MqttConnectMessage;
@@ -17,6 +18,7 @@ import io.netty.handler.codec.mqtt.MqttQoS;
 import io.netty.handler.codec.mqtt.MqttVersion;
 import io.sluice.common.config.BrokerUrl;
 import io.sluice.common.problem.ProblemCode;
+import io.sluice.common.rights.Privilege;
 import io.sluice.common.status.StatusCode;
 import io.sluice.datanode.mqtt.rule.Rules;
 import io.sluice.datanode.mqtt.sparkplug.TahuPayloads;
@@ -25,6 +27,7 @@ import io.sluice.storage.region.ApplyResult;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +38,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The subscription against a broker that the test plays. */
 @Tag("input")
@@ -43,27 +48,40 @@ import org.junit.jupiter.api.io.TempDir;
 class BrokerSubscriptionTest extends MqttFixture {
 
   private ServerSocket listener;
+  private boolean started;
   @TempDir Path directory;
 
   @BeforeEach
-  void subscribe() throws Exception {
+  void listen() throws Exception {
     listener = opened(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
     listener.setSoTimeout(60_000);
+  }
+
+  private void subscribe(String topic, String writeUser) throws Exception {
+    started = true;
     service(LONG_TIMEOUT_MS)
         .subscribe(
             new BrokerOptions(
                 new BrokerUrl(false, "127.0.0.1", listener.getLocalPort()),
                 List.of(MqttVersion.MQTT_5, MqttVersion.MQTT_3_1_1),
-                List.of("plant/#"),
+                List.of(topic),
                 "edge",
                 new BrokerOptions.Account("reader", "secret"),
-                "root"),
+                writeUser),
             () -> null,
             directory);
   }
 
+  /** Accepts the next connection, by default of a subscription to {@code plant/#} as root. */
+  private MqttPeer connection() throws Exception {
+    if (!started) {
+      subscribe("plant/#", "root");
+    }
+    return opened(new MqttPeer(listener.accept()));
+  }
+
   private MqttPeer answer(MqttConnectReturnCode code) throws Exception {
-    MqttPeer broker = opened(new MqttPeer(listener.accept()));
+    MqttPeer broker = connection();
     MqttConnectMessage connect = (MqttConnectMessage) broker.expect(CONNECT);
     assertThat(connect.variableHeader().isCleanSession()).isFalse();
     assertThat(connect.payload().userName()).isEqualTo("reader");
@@ -113,6 +131,7 @@ class BrokerSubscriptionTest extends MqttFixture {
 
   @Test
   void aRejectedValueHasABadQualityAndAMissingDeviceGoesOfflineWithoutAMessage() throws Exception {
+    subscribe("spBv1.0/g/#", "root");
     accept(MqttQoS.AT_LEAST_ONCE)
         .send(
             birth("NBIRTH/n", 0),
@@ -130,6 +149,70 @@ class BrokerSubscriptionTest extends MqttFixture {
     elapsedMs.addAndGet(LONG_TIMEOUT_MS);
     eventually(() -> points("root.g.n.d", "@online").toString().endsWith("=false]"));
     assertThat(messages("stored")).isEqualTo(3);
+  }
+
+  private static String naming(String device) {
+    return "{'device':'%s','measurements':['v'],'values':[1]}".formatted(device).replace('\'', '"');
+  }
+
+  @Test
+  void asRootAMessageWritesOnlyBelowItsTopic() throws Exception {
+    subscribe("$share/sluice/plant/#", "root");
+    MqttPeer broker = accept(MqttQoS.AT_LEAST_ONCE);
+
+    broker.send(
+        message(1, 1, "plant/a", naming("root.billing.d")),
+        message(1, 2, "plant/a", naming("root.plant.b")),
+        message(1, 3, "plant/a", naming("root.plant.a")),
+        message(1, 4, "plant/a", "b w=1"));
+
+    eventually(() -> messages("rejected") == 2 && messages("stored") == 2);
+    assertThat(points("root.billing.d", "v")).isEmpty();
+    assertThat(points("root.plant.b", "*")).isEmpty();
+    assertThat(points("root.plant.a", "v")).hasSize(1);
+    assertThat(points("root.plant.a.b", "w")).hasSize(1);
+  }
+
+  @Test
+  void asRootTheOlderTopicsOfASessionAreRejected() throws Exception {
+    MqttPeer broker = accept(MqttQoS.AT_LEAST_ONCE);
+
+    broker.send(
+        birth("NBIRTH/n", 0, TahuPayloads.metric("v", null, MetricDataType.Int32, 1)),
+        message(1, 1, "billing/v", "1"),
+        message(1, 2, "root.billing.v", "1"));
+
+    broker.expect(PUBACK, 1);
+    broker.expect(PUBACK, 2);
+    eventually(() -> messages("rejected") == 3);
+    assertThat(points("root", "**")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"#", "+/t", "/#", "//+/t", "root/#", "spBv1.0/#", "$share/g/#", "$queue/+/t"})
+  void asRootNoWildcardMaySelectTheDatabase(String filter) throws Exception {
+    subscribe(filter, "root");
+
+    assertThat(problems.messages().toString()).contains("any database", "mqtt_path_prefix");
+    assertThat(subscribed()).isFalse();
+    listener.setSoTimeout(200);
+    assertThatThrownBy(listener::accept).isInstanceOf(SocketTimeoutException.class);
+  }
+
+  @Test
+  void onlyItsPrivilegesLimitAnotherUser() throws Exception {
+    cluster.grant("sensors", "root.plant.**", Privilege.INSERT_TIMESERIES);
+    subscribe("#", "sensors");
+    MqttPeer broker = accept(MqttQoS.AT_LEAST_ONCE);
+
+    broker.send(message(1, 1, "anything", naming("root.plant.b")));
+    broker.expect(PUBACK, 1);
+    broker.send(message(1, 2, "anything", naming("root.billing.d")));
+    broker.expect(PUBACK, 2);
+
+    assertThat(points("root.billing.d", "v")).isEmpty();
+    assertThat(points("root.plant.b", "v")).hasSize(1);
   }
 
   @Test
@@ -221,14 +304,14 @@ class BrokerSubscriptionTest extends MqttFixture {
 
   @Test
   void asksForALargeWindowAndFallsBackForAnOlderBroker() throws Exception {
-    MqttPeer first = opened(new MqttPeer(listener.accept()));
+    MqttPeer first = connection();
     MqttProperties asked =
         ((MqttConnectMessage) first.expect(CONNECT)).variableHeader().properties();
     assertThat(asked.getProperty(MqttProperties.RECEIVE_MAXIMUM).value()).isEqualTo(1_000);
     assertThat(asked.getProperty(MqttProperties.SESSION_EXPIRY_INTERVAL).value()).isEqualTo(-1);
     first.sendBytes(new byte[] {0x20, 2, 0, 1});
 
-    MqttPeer second = opened(new MqttPeer(listener.accept()));
+    MqttPeer second = connection();
     assertThat(((MqttConnectMessage) second.expect(CONNECT)).variableHeader().version())
         .isEqualTo(4);
     assertThat(problems.messages()).isEmpty();

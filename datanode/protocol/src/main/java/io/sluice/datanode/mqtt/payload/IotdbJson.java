@@ -94,7 +94,9 @@ final class IotdbJson {
               != 0) {
         throw new MalformedPayloadException(
             device,
-            "at or below " + String.join(".", confinement) + ", as mqtt_confine_to_prefix requires",
+            "at or below "
+                + String.join(".", confinement)
+                + ", to which its topic confines it (see mqtt_confine_to_prefix)",
             null);
       }
     } catch (StatusException e) {

@@ -60,10 +60,24 @@ public final class PayloadParser {
   public PayloadParser(
       Format format, String prefix, boolean confined, ZoneId zone, LineWriter lines)
       throws StatusException {
+    this(format, new TopicPaths(prefix, confined), zone, lines);
+  }
+
+  private PayloadParser(Format format, TopicPaths paths, ZoneId zone, LineWriter lines) {
     this.format = format;
-    this.paths = new TopicPaths(prefix, confined);
+    this.paths = paths;
     this.zone = zone;
     this.lines = lines;
+  }
+
+  /** Returns a parser like this one that confines each message to the path of its topic. */
+  public PayloadParser confined() {
+    return new PayloadParser(format, paths.confined(), zone, lines);
+  }
+
+  /** Returns whether the prefix, and not the topic, supplies the first node of a path. */
+  public boolean hasPrefixBelowRoot() {
+    return paths.hasPrefixBelowRoot();
   }
 
   /**

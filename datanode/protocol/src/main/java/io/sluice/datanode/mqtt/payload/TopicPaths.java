@@ -27,8 +27,20 @@ final class TopicPaths {
 
   /** Throws if {@code prefix} is neither {@code root} nor a path below it. */
   TopicPaths(String prefix, boolean confined) throws StatusException {
+    this(prefix.equals(ROOT) ? List.of(ROOT) : PathPattern.split(LegalPath.of(prefix)), confined);
+  }
+
+  private TopicPaths(List<String> prefix, boolean confined) {
+    this.prefix = prefix;
     this.confined = confined;
-    this.prefix = prefix.equals(ROOT) ? List.of(ROOT) : PathPattern.split(LegalPath.of(prefix));
+  }
+
+  TopicPaths confined() {
+    return new TopicPaths(prefix, true);
+  }
+
+  boolean hasPrefixBelowRoot() {
+    return prefix.size() > 1;
   }
 
   /** Returns the nodes of a topic's path. A topic that is itself a path gets no prefix. */
@@ -36,7 +48,7 @@ final class TopicPaths {
     List<String> nodes = nodes(topic, Integer.MAX_VALUE);
     if (confined && Collections.indexOfSubList(nodes, prefix) != 0) {
       throw new MalformedPayloadException(
-          "the topic is outside mqtt_path_prefix, and mqtt_confine_to_prefix is true");
+          "the topic is outside mqtt_path_prefix, and the message is confined (see mqtt_confine_to_prefix)");
     }
     return nodes;
   }

@@ -31,6 +31,23 @@ public record TopicFilter(List<String> levels) {
     return new TopicFilter(levels);
   }
 
+  /**
+   * Reads the filter of a subscription, without the prefix that makes it a shared one. Some brokers
+   * offer {@code $queue/} in addition to the standard's {@code $share/GROUP/}.
+   */
+  public static TopicFilter ofSubscription(String text) {
+    return parse(text.replaceFirst("^\\$(share/[^/+#]+|queue)/", ""));
+  }
+
+  /** Returns whether a wildcard matches the level that becomes the first node of a path. */
+  public boolean leavesFirstNodeOpen() {
+    return levels.stream()
+        .skip(isSparkplug() || levels.get(0).equals("root") ? 1 : 0)
+        .filter(level -> !level.isEmpty())
+        .limit(1)
+        .anyMatch(level -> level.equals(ONE) || level.equals(REST));
+  }
+
   /** Returns the levels of a topic, including the empty ones. */
   public static List<String> split(String topic) {
     return Stream.of(topic.split("/", -1)).map(InvisibleCharacters::removeFrom).toList();
@@ -55,7 +72,8 @@ public record TopicFilter(List<String> levels) {
     return levels.get(levels.size() - 1).equals(REST);
   }
 
-  boolean matches(List<String> topic) {
+  /** Returns whether the filter matches the levels of a topic. */
+  public boolean matches(List<String> topic) {
     int fixed = fixedLevels();
     if (endsWithRest() ? topic.size() < fixed : topic.size() != fixed) {
       return false;
