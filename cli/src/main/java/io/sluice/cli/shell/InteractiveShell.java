@@ -2,12 +2,12 @@ package io.sluice.cli.shell;
 
 import io.sluice.cli.statement.StatementSplitter;
 import io.sluice.cli.statement.StatementText;
-import io.sluice.common.file.DurableFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,7 +79,7 @@ public final class InteractiveShell {
         return null;
       }
       Files.write(file, new byte[0], StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-      DurableFiles.closeToOthers(file);
+      Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
       return file;
     } catch (IOException e) {
       return null;
