@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # What a container of the image runs: ROLE [ARGUMENT]..., ROLE being standalone, confignode, datanode, cli (arguments are
-# those of ./sluice cli), reset-password, backup, check-backup, restore, new-identity, join, authority, mqtt-dry-run, opcua, or health, which
-# the engine calls. Any other first word is run as a command.
+# those of ./sluice cli), check, password, secret, reset-password, backup, check-backup, restore, new-identity, join, authority,
+# mqtt-dry-run, opcua, or health, which the engine calls. Any other first word is run as a command.
 #
 # Values come from SLUICE_<key> in the environment, else from a folder mounted at /conf, else from the image's. A value that
 # would be wrong in a container (an address that is the container's own loopback, memory beyond the container's) is
@@ -121,6 +121,14 @@ megabytes() {
   esac
 }
 
+# The values with which a node starts in a container: node_defaults ROLE
+node_defaults() {
+  addresses "$1"
+  memory "$1"
+  # Only the environment can turn this off, because a copy of the shipped files has false.
+  export SLUICE_remote_logins_need_tls="${SLUICE_remote_logins_need_tls:-true}"
+}
+
 # Healthy: what it serves takes connections, and its metrics (where they are on) are answered, which takes a living process.
 health() {
   local role address port metrics
@@ -155,14 +163,17 @@ role="${1:-standalone}"
 [ $# -eq 0 ] || shift
 case "$role" in
   standalone | confignode | datanode)
-    addresses "$role"
-    memory "$role"
+    node_defaults "$role"
     export SLUICE_JAVA_OPTS="-Dsluice.console.level=TRACE ${SLUICE_JAVA_OPTS:-}"
     exec /opt/sluice/sluice run "$role" --home "$home" --conf "$conf"
     ;;
+  check)
+    node_defaults "${1:-standalone}"
+    exec /opt/sluice/sluice check "${1:-standalone}" --home "$home" --conf "$conf"
+    ;;
   cli) exec /opt/sluice/sluice cli "$@" ;;
   reset-password) exec /opt/sluice/sluice reset-password --home "$home" --conf "$conf" ;;
-  backup | new-identity | mqtt-dry-run | opcua) exec /opt/sluice/sluice "$role" --home "$home" --conf "$conf" "$@" ;;
+  password | secret | backup | new-identity | mqtt-dry-run | opcua) exec /opt/sluice/sluice "$role" --home "$home" --conf "$conf" "$@" ;;
   # These need the running node, as in: docker exec CONTAINER entrypoint.sh join ...
   join | authority)
     [ -e "$home/run/standalone.pid" ] || [ -e "$home/run/datanode.pid" ] ||

@@ -12,7 +12,6 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -103,21 +102,13 @@ public final class LiveFleet implements AutoCloseable {
     execute(edge(1), List.of("LOAD CONFIGURATION"));
   }
 
-  /**
-   * A cloud makes tokens only while root has a password of its own. The default is then set again,
-   * so that all consoles of the demo, which listen only on this machine, have the same login.
-   */
   private String createToken() throws IoTDBConnectionException, StatementExecutionException {
-    String password = UUID.randomUUID().toString();
-    execute(cloud(), List.of("ALTER USER root SET PASSWORD '" + password + "'"));
-    try (Session session = open(cloud(), password)) {
+    try (Session session = open(cloud())) {
       session.executeNonQueryStatement("CREATE AUTHORITY WITH hosts='127.0.0.1'");
       SessionDataSet.DataIterator row =
           session.executeQueryStatement("CREATE JOIN TOKEN WITH uses=" + edgeCount).iterator();
       row.next();
-      String token = row.getString("Token");
-      session.executeNonQueryStatement("ALTER USER root SET PASSWORD 'root'");
-      return token;
+      return row.getString("Token");
     }
   }
 
@@ -166,12 +157,12 @@ public final class LiveFleet implements AutoCloseable {
     return List.of(sensors.oven(nowMs, rows), sensors.pump(nowMs, rows));
   }
 
-  private static Session open(LocalNode node, String password) throws IoTDBConnectionException {
+  private static Session open(LocalNode node) throws IoTDBConnectionException {
     Session session =
         new Session.Builder()
             .host("127.0.0.1")
             .port(node.clientAddress().getPort())
-            .password(password)
+            .password("root")
             .enableAutoFetch(false)
             .maxRetryCount(0)
             .build();
@@ -181,7 +172,7 @@ public final class LiveFleet implements AutoCloseable {
 
   private static void execute(LocalNode node, List<String> statements)
       throws IoTDBConnectionException, StatementExecutionException {
-    try (Session session = open(node, "root")) {
+    try (Session session = open(node)) {
       for (String statement : statements) {
         session.executeNonQueryStatement(statement);
       }

@@ -114,7 +114,8 @@ public final class Parameters {
           AT_LOAD_CONFIGURATION,
           "At the cloud, the networks from which edges may connect, such as"
               + " 192.168.0.0/16. If the list is empty, only enrolled edges are accepted. It does not"
-              + " apply to SQL clients.");
+              + " apply to SQL clients. While it has the value of the shipped file, a cloud with an"
+              + " authority for edges also requires a user from every sender.");
   public static final Parameter<String> PROXY_PROTOCOL_ADDRESSES =
       listed(
           "proxy_protocol_addresses",

@@ -7,8 +7,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -22,6 +24,10 @@ public final class Settings {
   private final Path home;
   private final Map<Parameter<?>, String> texts;
   private final Map<Parameter<?>, String> fromSystemFile;
+
+  /** The parameters that the environment or SET CONFIGURATION has set. */
+  private final Set<Parameter<?>> overrides;
+
   private final List<String> warnings;
   private final List<String> ignored;
   private final List<String> unsupported;
@@ -32,6 +38,7 @@ public final class Settings {
       Path home,
       Map<Parameter<?>, String> texts,
       Map<Parameter<?>, String> fromSystemFile,
+      Set<Parameter<?>> overrides,
       List<String> warnings,
       List<String> ignored,
       List<String> unsupported,
@@ -42,6 +49,7 @@ public final class Settings {
     this.home = home;
     this.texts = Map.copyOf(texts);
     this.fromSystemFile = Map.copyOf(fromSystemFile);
+    this.overrides = Set.copyOf(overrides);
     this.warnings = List.copyOf(warnings);
     this.ignored = ignored.stream().distinct().toList();
   }
@@ -89,7 +97,15 @@ public final class Settings {
         texts.getOrDefault(Parameters.CN_SYSTEM_DIR, Parameters.CN_SYSTEM_DIR.defaultText());
     boolean rehearsal = new Rehearsal(home.resolve(metadata)).isMarked();
     return new Settings(
-        folder, home, texts, fromSystemFile, warnings, ignored, iotdb.unsupported(), rehearsal);
+        folder,
+        home,
+        texts,
+        fromSystemFile,
+        fromEnvironment.keySet(),
+        warnings,
+        ignored,
+        iotdb.unsupported(),
+        rehearsal);
   }
 
   private static Map<Parameter<?>, String> readEnvironment(
@@ -174,6 +190,14 @@ public final class Settings {
     return texts.getOrDefault(parameter, parameter.defaultText());
   }
 
+  /**
+   * Returns whether the operator has chosen the value. A file that has the default text does not
+   * count, because the shipped files have it.
+   */
+  boolean isChosen(Parameter<?> parameter) {
+    return overrides.contains(parameter) || !text(parameter).equals(parameter.defaultText());
+  }
+
   /** Returns whether the node had the mark of a {@link Rehearsal} at its start. */
   public boolean isRehearsal() {
     return rehearsal;
@@ -227,6 +251,7 @@ public final class Settings {
         home,
         mixed,
         fromSystemFile,
+        fresh.overrides,
         fresh.warnings,
         fresh.ignored,
         fresh.unsupported,
@@ -240,6 +265,8 @@ public final class Settings {
    */
   public Settings overriddenBy(Map<Parameter<?>, String> stored) throws SettingsException {
     Map<Parameter<?>, String> mixed = new HashMap<>(texts);
+    Set<Parameter<?>> allOverrides = new HashSet<>(overrides);
+    allOverrides.addAll(stored.keySet());
     List<String> overridden = new ArrayList<>(ignored);
     List<String> errors = new ArrayList<>();
     for (Parameter<?> parameter : Parameters.ALL) {
@@ -264,7 +291,15 @@ public final class Settings {
       throw new SettingsException(errors);
     }
     return new Settings(
-        conf, home, mixed, fromSystemFile, warnings, overridden, unsupported, rehearsal);
+        conf,
+        home,
+        mixed,
+        fromSystemFile,
+        allOverrides,
+        warnings,
+        overridden,
+        unsupported,
+        rehearsal);
   }
 
   /** Returns a line for each setting of IoTDB that a new node must not ignore. */

@@ -1,5 +1,6 @@
 package io.sluice.datanode;
 
+import io.sluice.common.config.ClientTlsParameters;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.config.MqttParameters;
 import io.sluice.common.config.Parameters;
@@ -26,6 +27,7 @@ import io.sluice.datanode.access.CatalogUsers;
 import io.sluice.datanode.access.DefaultRootPassword;
 import io.sluice.datanode.access.SendingUsers;
 import io.sluice.datanode.access.Users;
+import io.sluice.datanode.authority.EdgeHosts;
 import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.catalog.SureExpiry;
 import io.sluice.datanode.continuous.StartedRuns;
@@ -36,6 +38,7 @@ import io.sluice.datanode.internal.client.ClusterTasks;
 import io.sluice.datanode.internal.client.ReceivingCluster;
 import io.sluice.datanode.internal.client.ScrubbedCluster;
 import io.sluice.datanode.internal.server.InternalService;
+import io.sluice.datanode.join.ClientAuthority;
 import io.sluice.datanode.join.CloudAuthority;
 import io.sluice.datanode.join.JoinAnswers;
 import io.sluice.datanode.join.JoinPort;
@@ -74,6 +77,7 @@ import io.sluice.storage.tsfile.write.TsFileSealer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -107,6 +111,7 @@ public final class DataNode implements AutoCloseable {
         new NodeReadings(cluster.nodeId(), node.settings.precision(), node.clock, WallClock.SYSTEM);
     this.collectors = new ConfiguredCollectors(node, cluster, problems);
     node.reconfiguration.onReloadOfFiles(collectors);
+    node.certificates.followAuthority(() -> EdgeHosts.exist(cluster.catalog.catalog()));
   }
 
   /**
@@ -141,9 +146,7 @@ public final class DataNode implements AutoCloseable {
             new CatalogUsers(
                 cluster.catalog, () -> node.reconfiguration.running().get(Parameters.SYNC_CLOSED)),
             node.clock);
-    SendingUsers senders =
-        new SendingUsers(
-            users, cluster.catalog, node.settings.get(Parameters.SYNC_REQUIRE_CREDENTIALS));
+    SendingUsers senders = new SendingUsers(users, cluster.catalog, node.reconfiguration::running);
     RestartWatch restarts =
         resources.add(
             new RestartWatch(
@@ -275,7 +278,7 @@ public final class DataNode implements AutoCloseable {
         .dropFor(() -> pipes.delivered().isExhausted() ? regions.disk.missingBytes() : 0);
 
     regions.disk.limit(pipes.backlog());
-    node.reconfiguration.onReload(new PipeReload(pipes, senders, node.certificates));
+    node.reconfiguration.onReload(new PipeReload(pipes, node.certificates));
     node.reconfiguration.onReload(new EmptyWhiteListWarning(node.settings));
     pipes.sender().watch(readings);
     pipes.sendHeartbeats(
@@ -413,16 +416,22 @@ public final class DataNode implements AutoCloseable {
   }
 
   /** Starts this node's part in joins, both as a cloud and as a box. */
-  private JoinPort serveBoxes(
-      StatementExecutor statements, PipeService pipes, SendingUsers senders) {
+  private JoinPort serveBoxes(StatementExecutor statements, PipeService pipes, SendingUsers senders)
+      throws IOException {
     ManagedCertificates managed = node.certificates.managed();
     Endpoint client = node.options.membership(cluster.processId).client();
+    var own = new OwnCluster(statements, cluster.configNode, cluster.catalog, pipes);
+    boolean needsTls = node.settings.get(ClientTlsParameters.REMOTE_LOGINS_NEED_TLS);
+    var forClients =
+        new ClientAuthority(own, () -> needsTls && node.certificates.operators().isEmpty());
+    forClients.maintain();
     var authority =
         new CloudAuthority(
             cluster.catalog::catalog,
             managed,
             node.certificates::operators,
             new HostPort(client.getHost(), client.getPort()),
+            needsTls ? HostNetwork.names() : List.of(),
             WallClock.SYSTEM);
     authority.maintain();
     var oldBoxes = new OldBoxesCheck(node.certificates, cluster.configNode);
@@ -432,12 +441,7 @@ public final class DataNode implements AutoCloseable {
     pipes.receiver().admit(authority);
     resources.add(
         new JoinTasks(
-            node.settings,
-            new OwnCluster(statements, cluster.configNode, cluster.catalog, pipes),
-            managed,
-            authority,
-            problems,
-            node.clock));
+            node.settings, own, managed, authority, forClients, senders, problems, node.clock));
     return resources.add(
         new JoinPort(
             new JoinAnswers(

@@ -21,6 +21,7 @@ import io.sluice.sync.sender.port.TlsContexts;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,9 +48,13 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
   private Settings settings;
   private volatile TlsIdentity identity;
   private volatile PortSecurity port;
+  private volatile PlainLogins plainLogins;
+  private volatile BooleanSupplier hasAuthorityForEdges = () -> false;
 
   /** The new identity that was checked and is to be applied next. */
   private TlsIdentity checked;
+
+  private PlainLogins checkedLogins;
 
   private NodeCertificates(Settings settings, TlsIdentity identity) throws SettingsException {
     this.managed = new ManagedCertificates(settings);
@@ -58,6 +63,7 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
     this.settings = settings;
     this.identity = identity;
     this.port = port(settings, identity);
+    this.plainLogins = new PlainLogins(settings);
   }
 
   /**
@@ -86,11 +92,11 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
       throw new SettingsException(e.messageFor(Parameters.PROXY_PROTOCOL_ADDRESSES.key()), e);
     }
     if (!settings.get(ClientTlsParameters.CLIENT_TLS)) {
-      return new PortSecurity(null, true, null, proxies);
+      return new PortSecurity(null, true, null, proxies, WhiteList.ALL);
     }
     prepareToListen(identity, ClientTlsParameters.CLIENT_TLS.key());
     return new PortSecurity(
-        identity, settings.get(ClientTlsParameters.PLAIN_CLIENTS), null, proxies);
+        identity, settings.get(ClientTlsParameters.PLAIN_CLIENTS), null, proxies, WhiteList.ALL);
   }
 
   private void prepareHttps(TlsIdentity candidate) throws SettingsException {
@@ -105,6 +111,11 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
       throw new SettingsException(key + "=true requires a certificate. Set key_store_path.", null);
     }
     identity.listening(); // Done now, since the first connection would do it on an event loop.
+  }
+
+  /** Sets how to tell whether the cluster has an authority for edges, before any port opens. */
+  void followAuthority(BooleanSupplier forEdges) {
+    hasAuthorityForEdges = forEdges;
   }
 
   /** Looks for a renewed certificate regularly, until the lane is shut down. */
@@ -143,7 +154,8 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
         operators.orElse(builtIn),
         configured.plainClients(),
         operators.isPresent() ? builtIn : null,
-        configured.proxies());
+        configured.proxies(),
+        plainLogins.networks(hasAuthorityForEdges.getAsBoolean()));
   }
 
   /** Returns the operator's certificate, if the client port presents one. */
@@ -156,7 +168,9 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
   }
 
   PortSecurity httpPort() {
-    return https ? new PortSecurity(orManaged(identity), false, null, port.proxies()) : port();
+    return https
+        ? new PortSecurity(orManaged(identity), false, null, port.proxies(), WhiteList.EMPTY)
+        : port();
   }
 
   /**
@@ -194,9 +208,11 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
         checked = identity.renewed(keys(fresh), trust(fresh));
         port(fresh, checked);
         prepareHttps(checked);
+        checkedLogins = new PlainLogins(fresh);
       } else {
         port = port(fresh, checked);
         identity = checked;
+        plainLogins = checkedLogins;
         settings = fresh;
         bySinksTrust.clear();
       }

@@ -3,7 +3,6 @@ package io.sluice.datanode;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
 import io.sluice.common.node.Reconfiguration;
-import io.sluice.datanode.access.SendingUsers;
 import io.sluice.datanode.pipe.PipeService;
 import io.sluice.sync.receiver.SenderRules;
 import java.io.IOException;
@@ -12,7 +11,7 @@ import java.io.IOException;
  * What LOAD CONFIGURATION changes while a node runs: who may send here and how, when WARN becomes
  * ERROR, and how much pipes may have to send. Comes after {@link NodeCertificates}.
  */
-record PipeReload(PipeService pipes, SendingUsers senders, NodeCertificates certificates)
+record PipeReload(PipeService pipes, NodeCertificates certificates)
     implements Reconfiguration.Listener {
   @Override
   public void reload(Settings fresh, boolean dryRun)
@@ -24,7 +23,7 @@ record PipeReload(PipeService pipes, SendingUsers senders, NodeCertificates cert
       throw new Reconfiguration.SettingsRefusedException(e.getMessage());
     }
     if (!dryRun) {
-      senders.require(fresh.get(Parameters.SYNC_REQUIRE_CREDENTIALS));
+
       pipes.reload(rules, fresh.get(Parameters.SYNC_RETRIES_MAX));
       pipes.backlog().limit(NodeOptions.backlog(fresh));
     }

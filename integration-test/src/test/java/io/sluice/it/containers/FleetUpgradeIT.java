@@ -115,7 +115,7 @@ class FleetUpgradeIT {
         mkdir bucket
         systemd-run -p EnvironmentFile=/etc/sluice/box.env /root/weed server -dir=/root/bucket -ip=127.0.0.1 -s3 \\
           -master.telemetry=false -master.volumeSizeLimitMB=64 -volume.max=100
-        echo backup_target=s3://acme/cloud >>/etc/sluice/iotdb-common.properties
+        printf '%s\\n' backup_target=s3://acme/cloud plain_login_networks=none >>/etc/sluice/iotdb-common.properties
         SLUICE_ROOT_PASSWORD=cloud-password sluice authority --host cloud
         """);
     cloud.awaitOutput(

@@ -122,6 +122,7 @@ final class SluiceNode {
     Map<String, String> environment = new HashMap<>();
     Optional.ofNullable(System.getenv(JAVA_OPTIONS))
         .ifPresent(options -> environment.put(JAVA_OPTIONS, options));
+    environment.put(variable("plain_login_networks"), "gateway");
     shape.settings().forEach((key, value) -> environment.put(variable(key), value));
     if (!role().equals("standalone")) { // a standalone serves clients on all addresses by default
       environment.put("SLUICE_cn_internal_address", address);

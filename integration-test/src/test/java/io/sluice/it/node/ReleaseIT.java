@@ -100,6 +100,7 @@ class ReleaseIT {
     Files.writeString(
         folder.resolve("Example.java"),
         Build.codeBlock("ingest/clients.md", "class Example")
+            .replace("System.getenv(\"SLUICE_PASSWORD\")", "\"root\"")
             .replace("6667", Integer.toString(node.port("dn_rpc_port"))));
 
     String java = System.getProperty("java.home") + "/bin/java";

@@ -34,7 +34,6 @@ class JoinIT {
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 
   private LocalNode cloud;
-  private String rootPassword;
 
   @Test
   void aBoxJoinsRenewsAndIsReplaced() throws Exception {
@@ -42,9 +41,7 @@ class JoinIT {
     box.begin();
     cloud = CLUSTERS.named("cloud", Map.of("ip_white_list", "")).addStandalone();
     cloud.start();
-    assertThatThrownBy(() -> run(cloud, "CREATE AUTHORITY WITH hosts='127.0.0.1'"))
-        .hasMessageContaining("default password");
-    rootPassword = password(cloud.maintain("authority", "--host", "127.0.0.1"));
+    cloud.maintain("authority", "--host", "127.0.0.1");
     String address = "127.0.0.1:" + cloud.port("dn_rpc_port");
     Token token = token("");
     box.awaitReady();
@@ -162,7 +159,7 @@ class JoinIT {
   }
 
   private List<String> atCloud(String sql, String column) throws Exception {
-    return query(cloud, "root", rootPassword, sql, column);
+    return query(cloud, "root", "root", sql, column);
   }
 
   private static List<String> query(

@@ -30,7 +30,7 @@ class JoinOutcomesIT {
 
   @BeforeAll
   static void startCloud() throws Exception {
-    LocalNode node = CLUSTERS.named("cloud").addStandalone();
+    LocalNode node = CLUSTERS.named("cloud", Map.of("ip_white_list", "127.0.0.1")).addStandalone();
     node.start();
     cloud = JoinableCloud.create(node, "127.0.0.1");
   }

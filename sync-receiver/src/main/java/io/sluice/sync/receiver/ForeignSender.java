@@ -76,9 +76,9 @@ public final class ForeignSender {
     return address;
   }
 
-  /** Returns whether a sender without a user would be rejected. */
-  public boolean requiresUser() {
-    return users.required();
+  /** Returns whether a sender must and can log in as root with the password root. */
+  public boolean needsDefaultLogin() {
+    return users.requirement().isPresent() && users.hasDefaultRootPassword();
   }
 
   /**
@@ -102,8 +102,9 @@ public final class ForeignSender {
       if (users.isRevoked(pipe.clusterId(), admission.subject(channel))) {
         throw reject(claimed, RevocationGate.REFUSAL);
       }
-      if (name == null && users.required()) {
-        throw reject(claimed, userRequired());
+      Frame.Refused missing = name == null ? missingUser() : null;
+      if (missing != null) {
+        throw reject(claimed, missing);
       }
       S session = logIn(claimed, name, login);
       user = name;
@@ -132,11 +133,9 @@ public final class ForeignSender {
     Frame.Refused refused = brokenRule.get();
     if (users.isRevoked(cluster, admission.subject(channel))) {
       refused = RevocationGate.REFUSAL;
-    } else if (refused == null && user == null && users.required()) {
-      refused = userRequired();
-    } else if (refused == null
-        && user != null
-        && (verifier == null || !users.holds(user, verifier))) {
+    } else if (refused == null && user == null) {
+      refused = missingUser();
+    } else if (refused == null && (verifier == null || !users.holds(user, verifier))) {
       refused = userRefused(user, "the user was dropped or has another password");
     }
     if (refused != null) {
@@ -145,12 +144,20 @@ public final class ForeignSender {
     contact.heard();
   }
 
-  private Frame.Refused userRequired() {
-    return new Frame.Refused(
-        Refusal.CREDENTIALS,
-        ("an IoTDB sender from %s needs a user and password here (sync_require_credentials=true)."
-                + " Set 'username' and 'password' in its sink, if its version has them.")
-            .formatted(address));
+  /** Returns the refusal of a sender without a user, or null if it needs none. */
+  private Frame.Refused missingUser() {
+    return users
+        .requirement()
+        .map(
+            reason ->
+                new Frame.Refused(
+                    Refusal.CREDENTIALS,
+                    "an IoTDB sender from "
+                        + address
+                        + " needs a user and password here."
+                        + " Set 'username' and 'password' in its sink, if its version has them. "
+                        + reason.explanation()))
+        .orElse(null);
   }
 
   private Frame.Refused userRefused(String name, String reason) {

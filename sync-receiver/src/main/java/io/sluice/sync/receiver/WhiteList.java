@@ -14,6 +14,11 @@ public final class WhiteList {
   /** Allows no address. */
   public static final WhiteList EMPTY = new WhiteList(List.of(), "");
 
+  /** Allows every address. */
+  public static final WhiteList ALL =
+      new WhiteList(
+          List.of(new Network(new byte[4], 0), new Network(new byte[16], 0)), "0.0.0.0/0, ::/0");
+
   /** Only digits, so that nothing is ever looked up by name. */
   private static final Pattern IPV4 =
       Pattern.compile("(\\d{1,3})\\.(\\d{1,3})\\.(\\d{1,3})\\.(\\d{1,3})");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.netty.buffer.Unpooled;
+import io.sluice.common.config.UserRequirement;
 import io.sluice.common.credential.Challenge;
 import io.sluice.common.credential.PasswordKey;
 import io.sluice.common.credential.SaltedKey;
@@ -87,8 +88,8 @@ class SenderCredentialsTest {
     }
 
     @Override
-    public boolean required() {
-      return required;
+    public Optional<UserRequirement> requirement() {
+      return required ? Optional.of(UserRequirement.CONFIGURED) : Optional.empty();
     }
 
     @Override

@@ -1,7 +1,10 @@
 package io.sluice.datanode.access;
 
+import io.sluice.common.config.Settings;
+import io.sluice.common.config.UserRequirement;
 import io.sluice.common.credential.Verifier;
 import io.sluice.common.path.PathPattern;
+import io.sluice.datanode.authority.EdgeHosts;
 import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.rights.CatalogRights;
 import io.sluice.datanode.rights.Operation;
@@ -12,32 +15,35 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 
 /** Authenticates senders of other clusters as users of this cluster. Thread-safe. */
 public final class SendingUsers implements SenderUsers {
   private final Users users;
   private final CatalogCache catalog;
   private final CatalogRights rights;
-  private volatile boolean required;
+  private final DefaultRootPassword defaultRootPassword;
+  private final Supplier<Settings> settings;
 
   /**
-   * @param required whether senders without a user are refused
+   * @param settings those in use; a change also applies to connected senders
    */
-  public SendingUsers(Users users, CatalogCache catalog, boolean required) {
+  public SendingUsers(Users users, CatalogCache catalog, Supplier<Settings> settings) {
     this.users = users;
     this.catalog = catalog;
     this.rights = new CatalogRights(catalog::catalog);
-    this.required = required;
-  }
-
-  /** Takes effect at once, also for connected senders. */
-  public void require(boolean whether) {
-    required = whether;
+    this.defaultRootPassword = new DefaultRootPassword(catalog);
+    this.settings = settings;
   }
 
   @Override
-  public boolean required() {
-    return required;
+  public Optional<UserRequirement> requirement() {
+    return UserRequirement.of(settings.get(), EdgeHosts.exist(catalog.catalog()));
+  }
+
+  @Override
+  public boolean hasDefaultRootPassword() {
+    return defaultRootPassword.inUse();
   }
 
   @Override

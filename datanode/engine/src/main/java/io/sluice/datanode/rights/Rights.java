@@ -18,6 +18,9 @@ import java.util.stream.Stream;
 public final class Rights {
   private static final PathPattern EVERYWHERE = PathPattern.parse(Grants.EVERYWHERE);
 
+  private static final Set<Privilege> WRITING =
+      Set.of(Privilege.INSERT_TIMESERIES, Privilege.CREATE_TIMESERIES, Privilege.CREATE_DATABASE);
+
   /** The rights of root, who may do everything. */
   static final Rights OF_ROOT = new Rights(true, List.of(), Set.of(), BoxPaths.NONE);
 
@@ -127,6 +130,13 @@ public final class Rights {
 
   boolean root() {
     return root;
+  }
+
+  /** Returns whether the user can do no more than add points, series and databases. */
+  public boolean onlyWrites() {
+    return !root
+        && Stream.of(Privilege.values())
+            .allMatch(one -> WRITING.contains(one) || on(one).isEmpty());
   }
 
   /** Whether the user has the privilege for all paths. */

@@ -123,6 +123,14 @@ public final class Sessions {
     return open(account, address, ZoneOffset.UTC, () -> {});
   }
 
+  /**
+   * Returns whether a user exists and can do no more than add points, series and databases. Does
+   * not block.
+   */
+  public boolean canOnlyWrite(String user) {
+    return services.views().canOnlyWrite(Account.named(user));
+  }
+
   /** Opens a session for the node itself, as a user whom its configuration names. */
   public Session actAs(String user, String address) throws StatusException {
     Account account =

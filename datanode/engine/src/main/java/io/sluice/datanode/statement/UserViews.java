@@ -103,6 +103,11 @@ public final class UserViews {
     return rights.of(account).everywhere(permission);
   }
 
+  /** Returns whether an account exists and {@linkplain Rights#onlyWrites can only write}. */
+  public boolean canOnlyWrite(Account account) {
+    return rights.exists(account) && rights.of(account.name()).onlyWrites();
+  }
+
   private ClusterRegions timed(ClusterRegions seen) {
     return new TimedRegions(new MeteredListings(seen, limit, true), limit);
   }

@@ -24,7 +24,9 @@ class SendingUsersTest {
         new CatalogCache(
             cluster.catalog(), null, Runnable::run, nodes -> {}, MonotonicClock.SYSTEM);
     return new SendingUsers(
-        new Users(new CatalogUsers(catalog, () -> false), MonotonicClock.SYSTEM), catalog, true);
+        new Users(new CatalogUsers(catalog, () -> false), MonotonicClock.SYSTEM),
+        catalog,
+        () -> null);
   }
 
   @Test

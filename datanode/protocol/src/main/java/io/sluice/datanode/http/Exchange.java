@@ -15,9 +15,12 @@ import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.datanode.rpc.PortSecurity;
 import io.sluice.datanode.session.Session;
+import java.net.InetAddress;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,7 +54,7 @@ final class Exchange implements AutoCloseable {
   }
 
   /** Finds the route, and rejects what can be rejected without a login and without the body. */
-  void begin(HttpRequest request, boolean encrypted) throws HttpException {
+  void begin(HttpRequest request, InetAddress peer, boolean encrypted) throws HttpException {
     checkDecoded(request.decoderResult());
     try {
       QueryStringDecoder uri = decoder(request.uri());
@@ -72,10 +75,7 @@ final class Exchange implements AutoCloseable {
       checkLink();
       responseMemory.markAsDownload();
     }
-    if (!encrypted && !server.security().get().plainClients()) {
-      throw new HttpException(
-          HttpResponseStatus.FORBIDDEN, "This port accepts only TLS. Use https:// in the URL.");
-    }
+    requireTls(peer, encrypted);
     if ((route.authenticated() || !route.method().equals(HttpMethod.GET)) && head.crossOrigin()) {
       throw new HttpException(
           HttpResponseStatus.FORBIDDEN,
@@ -89,6 +89,21 @@ final class Exchange implements AutoCloseable {
             server.requestMemory().new Share(),
             route.authenticated() ? server.options().bodyBytesMax() : ANONYMOUS_BODY_BYTES_MAX,
             HttpUtil.getContentLength(request, -1L));
+  }
+
+  private void requireTls(InetAddress peer, boolean encrypted) throws HttpException {
+    PortSecurity port = server.security().get();
+    if (!encrypted && !port.plainClients()) {
+      throw new HttpException(
+          HttpResponseStatus.FORBIDDEN, "This port accepts only TLS. Use https:// in the URL.");
+    }
+    Optional<String> refusal =
+        route.needsPassword() ? port.passwordRefusal(peer, encrypted) : Optional.empty();
+    if (refusal.isPresent()) {
+      // A redirect would loop behind a reverse proxy that terminates TLS.
+      throw new HttpException(
+          HttpResponseStatus.FORBIDDEN, "Use https:// in the URL. " + refusal.get());
+    }
   }
 
   private static QueryStringDecoder decoder(String uri) {

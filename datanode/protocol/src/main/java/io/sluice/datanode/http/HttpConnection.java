@@ -22,6 +22,7 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.ReferenceCountUtil;
 import io.sluice.common.tls.TlsFailure;
 import io.sluice.datanode.session.Session;
+import java.net.InetAddress;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.Future;
@@ -54,6 +55,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
   }
 
   private final HttpServer.Shared server;
+  private final InetAddress peer;
   private final String address;
 
   /** Decoded messages that wait for their turn. There are at most those of one read. */
@@ -69,9 +71,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
   private long bodyDeadlineMs;
   private Future<?> timeout;
 
-  HttpConnection(HttpServer.Shared server, String address) {
+  HttpConnection(HttpServer.Shared server, InetAddress peer) {
     this.server = server;
-    this.address = address;
+    this.peer = peer;
+    this.address = peer.getHostAddress();
   }
 
   @Override
@@ -133,7 +136,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         head.decoderResult().isSuccess()
             && !HttpUtil.isTransferEncodingChunked(head)
             && HttpUtil.getContentLength(head, 0L) == 0;
-    exchange.begin(head, ctx.pipeline().get(SslHandler.class) != null);
+    exchange.begin(head, peer, ctx.pipeline().get(SslHandler.class) != null);
     if (exchange.route().authenticated()) {
       state = State.LOGGING_IN;
       server.logins().logIn(exchange.head()).whenCompleteAsync(this::loggedIn, ctx.executor());

@@ -151,7 +151,7 @@ public final class HttpServer implements AutoCloseable {
       }
       idle.close();
     }
-    HttpConnection connection = new HttpConnection(shared, address);
+    HttpConnection connection = new HttpConnection(shared, channel.remoteAddress().getAddress());
     TlsIdentity identity = shared.security().get().identity();
     if (identity != null) {
       channel.pipeline().addLast(new OptionalSslHandler(identity.listening()));

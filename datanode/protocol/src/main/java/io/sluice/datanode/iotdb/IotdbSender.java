@@ -11,6 +11,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -24,6 +26,7 @@ public final class IotdbSender implements AutoCloseable {
   private final ForeignSender receiver;
   private final Sessions sessions;
   private final RequestMemory memory;
+  private final Supplier<Optional<String>> passwordRefusal;
 
   /** Null unless the sender is admitted. */
   private volatile Session session;
@@ -32,8 +35,14 @@ public final class IotdbSender implements AutoCloseable {
    * Creates the state of a connection that has not shaken hands.
    *
    * @param receiver null on a port that accepts no senders
+   * @param passwordRefusal tells why the connection must not carry a password
    */
-  public IotdbSender(ForeignSender receiver, Sessions sessions, RequestMemory memory) {
+  public IotdbSender(
+      ForeignSender receiver,
+      Sessions sessions,
+      RequestMemory memory,
+      Supplier<Optional<String>> passwordRefusal) {
+    this.passwordRefusal = passwordRefusal;
     this.memory = memory;
     this.receiver = receiver;
     this.sessions = sessions;
@@ -44,9 +53,9 @@ public final class IotdbSender implements AutoCloseable {
     return receiver == null ? "" : receiver.address();
   }
 
-  /** Returns whether a sender without a user would be rejected. */
-  public boolean requiresUser() {
-    return receiver != null && receiver.requiresUser();
+  /** Returns whether a sender must and can log in as root with the password root. */
+  public boolean needsDefaultLogin() {
+    return receiver != null && receiver.needsDefaultLogin();
   }
 
   /**
@@ -60,7 +69,15 @@ public final class IotdbSender implements AutoCloseable {
       throw new StatusException(StatusCode.PIPESERVER_ERROR, "This port accepts no senders");
     }
     close();
-    session = receiver.admit(pipe, user, () -> sessions.logInSender(user, password, address()));
+    session = receiver.admit(pipe, user, () -> logIn(user, password));
+  }
+
+  private Session logIn(String user, String password) throws StatusException {
+    Optional<String> refusal = user == null ? Optional.empty() : passwordRefusal.get();
+    if (refusal.isPresent()) {
+      throw new StatusException(StatusCode.EXECUTE_ERROR, refusal.get());
+    }
+    return sessions.logInSender(user, password, address());
   }
 
   /** Returns whether a handshake has succeeded. */

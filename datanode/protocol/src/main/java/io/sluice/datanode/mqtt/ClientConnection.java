@@ -14,10 +14,13 @@ import io.netty.handler.codec.mqtt.MqttUnsubscribeMessage;
 import io.netty.handler.ssl.SslHandler;
 import io.sluice.common.status.StatusCode;
 import io.sluice.datanode.mqtt.ClientReplies.Refusal;
+import io.sluice.datanode.rpc.PortSecurity;
 import io.sluice.datanode.session.Session;
 import io.sluice.datanode.write.WriteOutcome;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +32,8 @@ final class ClientConnection extends MqttConnection {
 
   private final MqttListener listener;
   private final String address;
-  private final boolean tlsRequired;
+  private final InetAddress peer;
+  private final PortSecurity security;
   private Future<?> connectTimeout;
 
   /** Null until the CONNECT packet has arrived, like {@link #id}. */
@@ -38,11 +42,12 @@ final class ClientConnection extends MqttConnection {
   private ClientSessions.Id id;
 
   ClientConnection(
-      MqttContext context, MqttListener listener, String address, boolean tlsRequired) {
+      MqttContext context, MqttListener listener, InetAddress peer, PortSecurity security) {
     super(context);
     this.listener = listener;
-    this.address = address;
-    this.tlsRequired = tlsRequired;
+    this.address = peer.getHostAddress();
+    this.peer = peer;
+    this.security = security;
   }
 
   @Override
@@ -97,7 +102,9 @@ final class ClientConnection extends MqttConnection {
     String user = connect.payload().userName();
     byte[] password = connect.payload().passwordInBytes();
     id = new ClientSessions.Id(user, clientId.isEmpty() ? UUID.randomUUID().toString() : clientId);
-    if (tlsRequired && ctx.pipeline().get(SslHandler.class) == null) {
+    boolean encrypted = ctx.pipeline().get(SslHandler.class) != null;
+    Optional<String> needsTls = security.passwordRefusal(peer, encrypted);
+    if (!encrypted && !security.plainClients()) {
       refuse(Refusal.NOT_AUTHORIZED, "this node accepts only TLS clients (enable_thrift_ssl=true)");
     } else if (clientId.length() > CLIENT_ID_CHARS_MAX) {
       refuse(Refusal.BAD_ID, "the client ID has more than " + CLIENT_ID_CHARS_MAX + " characters");
@@ -105,6 +112,9 @@ final class ClientConnection extends MqttConnection {
       refuse(Refusal.BAD_METHOD, "only a user name and password are supported for authentication");
     } else if (user == null || password == null) {
       refuse(Refusal.NOT_AUTHORIZED, "the name and password of a Sluice user are required");
+    } else if (needsTls.isPresent() && !context.sessions().canOnlyWrite(user)) {
+      context.sessions().writeProblems().refusedPublisher(address, StatusCode.EXECUTE_ERROR);
+      refuse(Refusal.NOT_AUTHORIZED, needsTls.get() + " A user who can only write needs no TLS.");
     } else {
       String secret = new String(password, StandardCharsets.UTF_8);
       context

@@ -65,7 +65,8 @@ final class MqttListener {
     if (port.identity() != null) {
       channel.pipeline().addLast(new OptionalSslHandler(port.identity().listening()));
     }
-    new ClientConnection(context, this, address, !port.plainClients()).install(channel.pipeline());
+    new ClientConnection(context, this, channel.remoteAddress().getAddress(), port)
+        .install(channel.pipeline());
   }
 
   ClientSessions sessions() {

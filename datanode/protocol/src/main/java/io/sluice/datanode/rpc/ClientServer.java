@@ -14,7 +14,9 @@ import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.session.Sessions;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -163,12 +165,19 @@ public final class ClientServer implements AutoCloseable {
       RefusalLog refusals,
       MonotonicClock clock,
       LongSupplier sessionIds) {
-    /** Logs and returns the error for a login without TLS while TLS is required. */
-    StatusException tlsRequired() {
-      if (refusals.isNews(TLS_ONLY)) {
-        LOG.warn("Refused a login: {}", TLS_ONLY);
+    /** Logs and throws the refusal if a client must use TLS to log in, and does not. */
+    void requireTls(InetAddress peer, boolean encrypted) throws StatusException {
+      PortSecurity port = security.get();
+      Optional<String> refusal =
+          encrypted || port.plainClients()
+              ? port.passwordRefusal(peer, encrypted)
+              : Optional.of(TLS_ONLY);
+      if (refusal.isPresent()) {
+        if (refusals.isNews(refusal.get())) {
+          LOG.warn("Refused a login: {}", refusal.get());
+        }
+        throw new StatusException(StatusCode.EXECUTE_ERROR, refusal.get());
       }
-      return new StatusException(StatusCode.EXECUTE_ERROR, TLS_ONLY);
     }
   }
 }

@@ -13,6 +13,7 @@ import io.sluice.common.tls.TlsIdentity;
 import io.sluice.datanode.iotdb.IotdbSender;
 import io.sluice.datanode.rpc.call.ClientConnection;
 import io.sluice.sync.receiver.ForeignSender;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -103,16 +104,20 @@ final class FirstBytes extends ByteToMessageDecoder {
         && (firstOfFrame == ClientConnection.BINARY || firstOfFrame == ClientConnection.COMPACT)) {
       ForeignSender foreign =
           other instanceof ProtocolSwitch.Sync sync ? sync.foreign().apply(ctx.channel()) : null;
+      InetAddress peer = ((InetSocketAddress) ctx.channel().remoteAddress()).getAddress();
       ctx.pipeline()
           .addLast(
               new FrameHandler(
                   connections,
-                  encrypted || security.plainClients()
-                      ? connections.sessions()::logIn
-                      : (user, password, address, zone) -> {
-                        throw connections.tlsRequired();
-                      },
-                  new IotdbSender(foreign, connections.sessions(), connections.senders().memory()),
+                  (user, password, address, zone) -> {
+                    connections.requireTls(peer, encrypted);
+                    return connections.sessions().logIn(user, password, address, zone);
+                  },
+                  new IotdbSender(
+                      foreign,
+                      connections.sessions(),
+                      connections.senders().memory(),
+                      () -> connections.security().get().passwordRefusal(peer, encrypted)),
                   firstOfFrame == ClientConnection.COMPACT));
       ctx.pipeline().remove(this);
       return;

@@ -26,7 +26,7 @@ class ProxyHeaderTest {
    * connection.
    */
   private static String seen(String listed, String sent) throws Exception {
-    var security = new PortSecurity(null, true, null, WhiteList.parse(listed));
+    var security = new PortSecurity(null, true, null, WhiteList.parse(listed), WhiteList.ALL);
     var loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     try (var socket = new Socket()) {
       socket.connect(

@@ -9,6 +9,7 @@ import io.sluice.common.sync.BoxName;
 import io.sluice.common.time.WallClock;
 import io.sluice.common.tls.PeerCertificate;
 import io.sluice.common.tls.TlsIdentity;
+import io.sluice.datanode.authority.EdgeHosts;
 import io.sluice.datanode.authority.Issuer;
 import io.sluice.datanode.authority.Pem;
 import io.sluice.datanode.authority.Token;
@@ -36,6 +37,7 @@ public final class CloudAuthority implements EnrolledBoxes, JoinStatements.Serve
   private final ManagedCertificates managed;
   private final Supplier<Optional<TlsIdentity>> operators;
   private final HostPort address;
+  private final List<String> ownNames;
   private final WallClock clock;
 
   /** Null until the cluster has an authority. */
@@ -54,17 +56,20 @@ public final class CloudAuthority implements EnrolledBoxes, JoinStatements.Serve
    *
    * @param operators the operator's certificate, if the client port presents one
    * @param address its advertised client address
+   * @param ownNames further names and addresses for its certificate
    */
   public CloudAuthority(
       Supplier<Catalog> catalog,
       ManagedCertificates managed,
       Supplier<Optional<TlsIdentity>> operators,
       HostPort address,
+      List<String> ownNames,
       WallClock clock) {
     this.catalog = catalog;
     this.managed = managed;
     this.operators = operators;
     this.address = address;
+    this.ownNames = List.copyOf(ownNames);
     this.clock = clock;
   }
 
@@ -91,13 +96,15 @@ public final class CloudAuthority implements EnrolledBoxes, JoinStatements.Serve
     issuer = Issuer.of(stored);
     Set<String> hosts = new LinkedHashSet<>(stored.getHosts());
     hosts.addAll(List.of(address.host(), "localhost", "127.0.0.1"));
+    hosts.addAll(ownNames);
     if (subject.operators().isPresent()) {
       hosts.addAll(Issuer.hostsOf(subject.operators().get()));
     }
     hosts.removeAll(List.of("0.0.0.0", "::"));
     KeyPair key = Issuer.newKey();
     X509Certificate certificate = issuer.server(key.getPublic(), hosts, now());
-    managed.replaceServer(key.getPrivate(), certificate, issuer.certificate());
+    managed.replaceServer(
+        key.getPrivate(), certificate, issuer.certificate(), !stored.getHosts().isEmpty());
     certifiedFor = subject;
     renewAt = now().plus(Issuer.SERVER_VALIDITY.dividedBy(2));
     LOG.info(
@@ -108,10 +115,10 @@ public final class CloudAuthority implements EnrolledBoxes, JoinStatements.Serve
 
   @Override
   public X509Certificate authority() throws IOException {
-    certifyServer();
-    if (issuer == null) {
+    if (!EdgeHosts.exist(catalog.get())) {
       throw new IOException("The cloud has no authority yet. Run ./sluice authority there.");
     }
+    certifyServer();
     return operators.get().flatMap(TlsIdentity::authority).orElse(builtIn());
   }
 

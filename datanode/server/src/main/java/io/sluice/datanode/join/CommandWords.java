@@ -111,7 +111,9 @@ final class CommandWords {
     request.put(JoinRequest.NAME, name);
     request.put(JoinRequest.SELECT, given.patterns("--select"));
     request.put(JoinRequest.MANAGE, given.patterns("--manage"));
-    request.put(JoinRequest.SENSOR_PASSWORD, password(sensorPassword));
+    request.put(
+        JoinRequest.SENSOR_PASSWORD,
+        checked(sensorPassword).orElseGet(() -> Token.randomHex(PASSWORD_BYTES)));
     return request;
   }
 
@@ -230,24 +232,22 @@ final class CommandWords {
       throw new RejectedException(
           "--listen must be an IP address of this machine, or 0.0.0.0 for all of them.");
     }
-    if (rootPassword.equals(Optional.of("root"))) {
-      throw new RejectedException("SLUICE_ROOT_PASSWORD must not be the default password.");
-    }
+
     return Map.of(
         AuthorityJob.HOSTS,
         String.join(",", hosts),
         LISTEN,
         listen,
         AuthorityJob.ROOT_PASSWORD,
-        password(rootPassword));
+        checked(rootPassword).orElse(""));
   }
 
-  private static String password(Optional<String> chosen) throws RejectedException {
+  private static Optional<String> checked(Optional<String> chosen) throws RejectedException {
     if (chosen.isPresent() && chosen.get().length() > PasswordKey.PASSWORD_CHARS_MAX) {
       throw new RejectedException(
           "A password can have at most " + PasswordKey.PASSWORD_CHARS_MAX + " characters.");
     }
-    return chosen.orElseGet(() -> Token.randomHex(PASSWORD_BYTES));
+    return chosen;
   }
 
   private static String ownHosts() throws IOException, RejectedException {

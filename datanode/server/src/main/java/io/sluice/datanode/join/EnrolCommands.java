@@ -134,7 +134,7 @@ public record EnrolCommands(
       AdoptedSettings.adopt(settings, Parameters.CLUSTER_NAME, request.get(JoinRequest.NAME));
     }
     if (!ManagedCertificates.boxKey(settings).exists()
-        && !Files.exists(ManagedCertificates.ownAuthority(settings))) {
+        && !ManagedCertificates.isOfCloud(settings)) {
       Files.createDirectories(smallBoxMarker().getParent());
       Files.write(smallBoxMarker(), new byte[0]);
     }
@@ -185,28 +185,27 @@ public record EnrolCommands(
     RequestFile file = RequestFile.of(settings, AuthorityJob.KIND);
     Result result = await(file, request);
     if (result.state() == State.WAITING) {
-      // This prevents further attempts. One that has begun can still set the password.
+      // This prevents further attempts.
       Files.deleteIfExists(file.request());
     }
-    if (variable("SLUICE_ROOT_PASSWORD").isEmpty()) {
-      String password = request.get(AuthorityJob.ROOT_PASSWORD);
-      if (result.passwordSet()) {
-        out.println("The password of root is now this one, which is not shown again: " + password);
-      } else if (result.state() == State.WAITING) {
-        out.println(
-            "If root has its default password, the node may still change it to: " + password);
-      }
-    }
+
     if (result.state() != State.DONE) {
       throw new RejectedException("The authority was not created. " + result.message());
     }
     out.println(result.message());
-    out.println("SQL clients can use TLS with " + ManagedCertificates.ownAuthority(settings) + ".");
-    out.println("Next, create a token: sluice cli -pw PASSWORD -e \"CREATE JOIN TOKEN\"");
+    if (variable("SLUICE_ROOT_PASSWORD").isPresent() && !result.passwordSet()) {
+      err.println(
+          "sluice: SLUICE_ROOT_PASSWORD is ignored, because root already has another password. Change it with ALTER USER root SET PASSWORD.");
+    }
+    out.println(
+        "Clients on other hosts log in with TLS and trust "
+            + ManagedCertificates.ownAuthority(settings)
+            + ".");
+    out.println("Next, create a token: sluice cli -e \"CREATE JOIN TOKEN\"");
     return listen(request.get(CommandWords.LISTEN));
   }
 
-  /** Opens the client port to the network. By now, root does not have its default password. */
+  /** Opens the client port to the network. */
   private int listen(String address) throws IOException {
     String configured = settings.get(Parameters.DN_RPC_ADDRESS);
     if (!configured.equals(Parameters.DN_RPC_ADDRESS.defaultText()) || configured.equals(address)) {

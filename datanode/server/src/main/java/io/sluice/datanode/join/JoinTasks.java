@@ -4,6 +4,7 @@ import io.sluice.common.config.Settings;
 import io.sluice.common.node.NodeProblems;
 import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.sync.receiver.port.SenderUsers;
 
 /** Runs the requests of a node's commands and the renewal of its certificates. */
 public final class JoinTasks implements AutoCloseable {
@@ -20,12 +21,14 @@ public final class JoinTasks implements AutoCloseable {
       OwnCluster cluster,
       ManagedCertificates managed,
       CloudAuthority authority,
+      ClientAuthority forClients,
+      SenderUsers senders,
       NodeProblems problems,
       MonotonicClock clock) {
     var authorities =
         new RequestWorker(
             RequestFile.of(settings, AuthorityJob.KIND),
-            new AuthorityJob(cluster, authority),
+            new AuthorityJob(cluster, authority, senders),
             clock);
     var joins =
         new RequestWorker(
@@ -36,6 +39,7 @@ public final class JoinTasks implements AutoCloseable {
         INTERVAL_MS,
         () -> {
           authorities.poll();
+          forClients.maintain();
           authority.maintain();
         });
     if (!settings.isRehearsal()) {

@@ -30,6 +30,9 @@ public final class ManagedCertificates {
   private static final Logger LOG = LoggerFactory.getLogger(ManagedCertificates.class);
   private static final String CLOUD_AUTHORITY = "joined-authority.pem";
 
+  /** Marks an {@code authority.pem} that is not for edges. */
+  private static final String CLIENTS_ONLY = "authority-for-clients";
+
   private final Settings settings;
   private volatile TlsIdentity server;
   private volatile TlsIdentity box;
@@ -104,8 +107,14 @@ public final class ManagedCertificates {
         : List.of();
   }
 
-  void replaceServer(PrivateKey key, X509Certificate certificate, X509Certificate authority)
+  void replaceServer(
+      PrivateKey key, X509Certificate certificate, X509Certificate authority, boolean forEdges)
       throws IOException {
+    if (forEdges) {
+      Files.deleteIfExists(file(settings, CLIENTS_ONLY));
+    } else {
+      DurableFiles.replace(file(settings, CLIENTS_ONLY), new byte[0]);
+    }
     DurableFiles.replace(ownAuthority(settings), Pem.of(authority).getBytes(UTF_8));
     serverKey().write(key, certificate, authority);
     TlsIdentity fresh = serverKey().identity(ownAuthority(settings));
@@ -154,6 +163,11 @@ public final class ManagedCertificates {
 
   static KeyFile boxKey(Settings settings) {
     return new KeyFile(file(settings, "box.p12"));
+  }
+
+  /** Returns whether the node's cluster had an authority for edges when the node last ran. */
+  public static boolean isOfCloud(Settings settings) {
+    return Files.exists(ownAuthority(settings)) && !Files.exists(file(settings, CLIENTS_ONLY));
   }
 
   static Path ownAuthority(Settings settings) {

@@ -6,6 +6,8 @@ import io.sluice.common.rpc.PipeSinksResp;
 import io.sluice.common.rpc.PipeStatus;
 import io.sluice.common.rpc.PipeView;
 import io.sluice.common.rpc.PipesResp;
+import io.sluice.common.rpc.SenderInfo;
+import io.sluice.common.rpc.SendersResp;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.BoxName;
 import io.sluice.datanode.access.Users;
@@ -39,6 +41,12 @@ public record OwnCluster(
     PipeSinksResp answer = configNode.read(node -> node.getPipeSinks(""));
     RemoteFailure.check(answer.getStatus());
     return answer.getSinks();
+  }
+
+  List<SenderInfo> senders() throws StatusException {
+    SendersResp answer = configNode.read(node -> node.getSenders());
+    RemoteFailure.check(answer.getStatus());
+    return answer.getSenders();
   }
 
   /** Returns the sink of a join, including its password key. */

@@ -70,7 +70,12 @@ class BoxCertificateTest {
     managed = new ManagedCertificates(settings);
     cloud =
         new CloudAuthority(
-            () -> catalog, managed, Optional::empty, new HostPort("0.0.0.0", 6667), () -> nowMs);
+            () -> catalog,
+            managed,
+            Optional::empty,
+            new HostPort("0.0.0.0", 6667),
+            List.of(),
+            () -> nowMs);
     cloud.maintain();
   }
 

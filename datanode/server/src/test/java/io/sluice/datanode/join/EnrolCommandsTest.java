@@ -24,14 +24,14 @@ class EnrolCommandsTest {
   @TempDir Path home;
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
   private Map<String, String> request = Map.of();
+  private Map<String, String> environment = Map.of();
   private long nowMs;
 
   @Test
   void waitsForASlowFirstAttempt() throws Exception {
     createAuthority(100_000, DONE);
 
-    assertThat(output.toString(UTF_8))
-        .contains(DONE.message(), request.get(AuthorityJob.ROOT_PASSWORD));
+    assertThat(output.toString(UTF_8)).contains(DONE.message());
   }
 
   @Test
@@ -43,10 +43,29 @@ class EnrolCommandsTest {
   }
 
   @Test
-  void printsThePasswordThatASilentNodeMayStillSet() {
+  void drawsNoPassword() throws Exception {
+    createAuthority(0, DONE);
+
+    assertThat(request).containsEntry(AuthorityJob.ROOT_PASSWORD, "");
+    assertThat(output.toString(UTF_8).strip())
+        .doesNotContain("password")
+        .endsWith("sluice cli -e \"CREATE JOIN TOKEN\"");
+  }
+
+  @Test
+  void saysThatRootKeepsAnotherPassword() throws Exception {
+    environment = Map.of("SLUICE_ROOT_PASSWORD", "root");
+
+    createAuthority(0, new Result(State.DONE, "Edges can join.", false));
+
+    assertThat(request).containsEntry(AuthorityJob.ROOT_PASSWORD, "root");
+    assertThat(output.toString(UTF_8)).contains("SLUICE_ROOT_PASSWORD is ignored");
+  }
+
+  @Test
+  void givesUpOnASilentNode() {
     assertThatThrownBy(() -> createAuthority(Long.MAX_VALUE, DONE))
         .hasMessageContaining("has not answered");
-    assertThat(output.toString(UTF_8)).contains(request.get(AuthorityJob.ROOT_PASSWORD));
   }
 
   /** Runs the command with a clock that advances on each reading and answers for the node. */
@@ -67,7 +86,7 @@ class EnrolCommandsTest {
           return nowMs;
         };
     var out = new PrintStream(output, true, UTF_8);
-    new EnrolCommands(settings, Map.of(), clock, out, out)
+    new EnrolCommands(settings, environment, clock, out, out)
         .run(AuthorityJob.KIND, true, List.of("--host", "127.0.0.1"));
   }
 }

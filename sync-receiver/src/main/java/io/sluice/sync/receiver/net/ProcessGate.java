@@ -88,7 +88,7 @@ public final class ProcessGate extends ChannelDuplexHandler {
         && phase == Phase.UNNAMED
         && version >= Opening.VERSION_5) {
       // A peer that lacks the required credentials is refused later, and must not be recorded.
-      if (!user.isEmpty() || !host.users().required()) {
+      if (!user.isEmpty() || host.users().requirement().isEmpty()) {
         process = named;
         phase = Phase.NAMED;
       }

@@ -1,5 +1,6 @@
 package io.sluice.sync.receiver.net;
 
+import io.sluice.common.config.UserRequirement;
 import io.sluice.common.credential.Challenge;
 import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.credential.Verifier;
@@ -133,15 +134,16 @@ final class SenderIdentity {
           ? lackingToFeed()
           : refused(challenge.user(), "the user was dropped or has another password by now");
     }
-    if (challenge == null && !users.required()) {
+    Optional<UserRequirement> requirement = users.requirement();
+    if (challenge == null && requirement.isEmpty()) {
       return lackingToFeed();
     }
     return new Frame.Refused(
         Refusal.CREDENTIALS,
         "a sender from "
             + address
-            + " needs a user and password here (sync_require_credentials=true): give its PIPESINK"
-            + " user and password");
+            + " needs a user and password here. Give them to its PIPESINK."
+            + requirement.map(reason -> " " + reason.explanation()).orElse(""));
   }
 
   /** Returns the refusal if the sender's user lacks a privilege for one of the series, or null. */

@@ -1,5 +1,6 @@
 package io.sluice.sync.receiver.port;
 
+import io.sluice.common.config.UserRequirement;
 import io.sluice.common.credential.Verifier;
 import java.util.Optional;
 import java.util.UUID;
@@ -10,8 +11,8 @@ public interface SenderUsers {
   SenderUsers NONE =
       new SenderUsers() {
         @Override
-        public boolean required() {
-          return false;
+        public Optional<UserRequirement> requirement() {
+          return Optional.empty();
         }
 
         @Override
@@ -52,8 +53,13 @@ public interface SenderUsers {
     COMPARE
   }
 
-  /** Whether a sender that names no user is refused. May change at any time. */
-  boolean required();
+  /** Returns why a sender that names no user is refused, or empty. May change at any time. */
+  Optional<UserRequirement> requirement();
+
+  /** Returns whether root has the password that IoTDB's senders use by default. */
+  default boolean hasDefaultRootPassword() {
+    return false;
+  }
 
   /** What proofs of that user are checked with; empty for one that does not exist. May be slow. */
   Optional<Verifier> verifier(String user);

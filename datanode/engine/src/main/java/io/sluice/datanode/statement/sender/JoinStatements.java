@@ -5,14 +5,13 @@ import io.sluice.common.config.HostPort;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.file.FileTrouble;
 import io.sluice.common.rpc.AuthorityInfo;
-import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.JoinTokenInfo;
 import io.sluice.common.rpc.JoinTokensResp;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.ShownTime;
 import io.sluice.common.time.WallClock;
-import io.sluice.datanode.access.Users;
+import io.sluice.datanode.authority.EdgeHosts;
 import io.sluice.datanode.authority.Issuer;
 import io.sluice.datanode.authority.Pem;
 import io.sluice.datanode.authority.Token;
@@ -69,8 +68,9 @@ public final class JoinStatements {
     try {
       if (statement instanceof JoinStatement.CreateAuthority create) {
         createAuthority(
-            TokenAttributes.byName(create.attributes(), List.of("hosts"))
-                .getOrDefault("hosts", ""));
+            hosts(
+                TokenAttributes.byName(create.attributes(), List.of("hosts"))
+                    .getOrDefault("hosts", "")));
       } else if (statement instanceof JoinStatement.CreateToken create) {
         return createToken(TokenAttributes.of(create.attributes(), clock.nowMs()), user, zone);
       } else if (statement instanceof JoinStatement.DropToken drop) {
@@ -106,9 +106,8 @@ public final class JoinStatements {
     return hosts;
   }
 
-  private void createAuthority(String list) throws StatusException, IOException {
-    List<String> hosts = hosts(list);
-    requireRootPassword();
+  /** Adds hosts to the cluster's authority, and creates it if necessary. See {@link EdgeHosts}. */
+  public void createAuthority(List<String> hosts) throws StatusException, IOException {
     Issuer proposed = Issuer.create("Sluice authority " + cluster.catalog().getClusterId());
     var authority =
         new AuthorityInfo(
@@ -117,20 +116,11 @@ public final class JoinStatements {
     cluster.refresh();
   }
 
-  private void requireRootPassword() throws StatusException {
-    cluster.refresh();
-    if (Users.hasPassword(cluster.catalog(), "root", "root")) {
-      throw new StatusException(
-          StatusCode.EXECUTE_ERROR,
-          "A cluster that admits edges must not have the default password of root. Run ./sluice authority, or ALTER USER root SET PASSWORD.");
-    }
-  }
-
   private StatementResult createToken(TokenAttributes wanted, String user, ZoneId zone)
       throws StatusException, IOException {
-    requireRootPassword();
-    Catalog catalog = cluster.catalog();
-    if (server == null || !catalog.isSetJoins() || !catalog.getJoins().isSetAuthority()) {
+    cluster.refresh();
+    List<String> hosts = EdgeHosts.of(cluster.catalog());
+    if (server == null || hosts.isEmpty()) {
       throw new StatusException(
           StatusCode.EXECUTE_ERROR,
           "This cluster has no authority that could certify edges. Run ./sluice authority --host HOST on its machine, or CREATE AUTHORITY WITH hosts='HOST'.");
@@ -148,7 +138,7 @@ public final class JoinStatements {
             wanted.namePattern(),
             wanted.replaces());
     RemoteFailure.check(configNode.call(node -> node.createJoinToken(stored)));
-    var address = new HostPort(catalog.getJoins().getAuthority().getHosts().get(0), server.port());
+    var address = new HostPort(hosts.get(0), server.port());
     ResultTable table = new ResultTable();
     table.columns(TSDataType.TEXT, "Id", "Token", "Expires");
     table.columns(TSDataType.INT32, "Uses");

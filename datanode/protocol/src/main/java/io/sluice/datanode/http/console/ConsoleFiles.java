@@ -47,9 +47,7 @@ public final class ConsoleFiles {
   /** Returns the routes of the files, and those that redirect to them. */
   public static List<Route> routes() {
     return List.of(
-        redirect("/"),
-        redirect("/console"),
-        Route.anonymous(HttpMethod.GET, PREFIX + "*", ConsoleFiles::serve));
+        redirect("/"), redirect("/console"), Route.ofLoginPage(PREFIX + "*", ConsoleFiles::serve));
   }
 
   /** The location is relative, so that it also works below a path of a reverse proxy. */

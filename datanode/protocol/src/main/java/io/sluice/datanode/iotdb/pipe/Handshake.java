@@ -30,10 +30,11 @@ final class Handshake {
     String user = parameters.get("username");
     String password = parameters.get("password");
     // IoTDB sends root/root if its sink names no user. That must work after the password of root
-    // has been changed here, and it gains nothing over a handshake without a user.
+    // has been changed here, and it gains nothing over a handshake without a user. If it counted
+    // as a wrong password, the retries of such a sender would delay the logins of root.
     if (DEFAULT_CREDENTIAL.equals(user)
         && DEFAULT_CREDENTIAL.equals(password)
-        && !sender.requiresUser()) {
+        && !sender.needsDefaultLogin()) {
       user = null;
     }
     UUID cluster = clusterId(parameters.getOrDefault("clusterID", sender.address()));

@@ -18,6 +18,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.apache.iotdb.common.rpc.thrift.TSStatus;
 import org.apache.iotdb.service.rpc.thrift.TPipeTransferReq;
 
@@ -47,7 +48,7 @@ final class FakeCloud implements AutoCloseable {
   /** One connection of a sender. */
   final class Connection implements AutoCloseable {
     private final IotdbSender sender =
-        new IotdbSender(receiver.foreign(new LoopbackChannel()), sessions, memory);
+        new IotdbSender(receiver.foreign(new LoopbackChannel()), sessions, memory, Optional::empty);
     private final PipeTransfers transfers =
         new PipeTransfers(sender, sessions.definitions(), reason -> dropped = true);
     boolean dropped;
