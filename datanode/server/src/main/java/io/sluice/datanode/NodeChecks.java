@@ -19,6 +19,7 @@ import io.sluice.common.time.ImplausibleTimes;
 import io.sluice.common.time.WallClock;
 import io.sluice.common.tls.CertificateWatch;
 import io.sluice.datanode.access.DefaultRootPassword;
+import io.sluice.datanode.authority.EdgeHosts;
 import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.pipe.PipeService;
 import io.sluice.datanode.problem.Forecasts;
@@ -309,7 +310,8 @@ final class NodeChecks {
         .orElseGet(
             () ->
                 when(
-                    hasAuthority() && node.clock.nowMs() - startedAtMs > ageMsMax,
+                    EdgeHosts.exist(catalog.catalog())
+                        && node.clock.nowMs() - startedAtMs > ageMsMax,
                     "the node has never been backed up"));
   }
 
@@ -326,11 +328,6 @@ final class NodeChecks {
   private boolean hasBackupSchedule() {
     Catalog current = catalog.catalog();
     return current.isSetBackups() && !current.getBackups().getHistory().isEmpty();
-  }
-
-  private boolean hasAuthority() {
-    Catalog current = catalog.catalog();
-    return current.isSetJoins() && current.getJoins().isSetAuthority();
   }
 
   /** Returns whether this node sends its data and accepts logins only from its own machine. */
