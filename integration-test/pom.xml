@@ -53,6 +53,9 @@
           <environmentVariables>
             <!-- For nodes that live for a minute: neither the second compiler nor the launcher's early compilation pays for its work. -->
             <SLUICE_JAVA_OPTS>-XX:TieredStopAtLevel=1 ${short.jvm}</SLUICE_JAVA_OPTS>
+            <!-- The nodes of the tests inherit these. A test of the defaults sets them to the empty text. -->
+            <SLUICE_ROOT_PASSWORD>root</SLUICE_ROOT_PASSWORD>
+            <SLUICE_CLUSTER_SECRET>the-secret-of-the-tests</SLUICE_CLUSTER_SECRET>
             <!-- Its helpers are images from a registry, which need not be in reach; tests end what they started. -->
             <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
             <TESTCONTAINERS_HOST_OVERRIDE>localhost</TESTCONTAINERS_HOST_OVERRIDE>

@@ -2074,3 +2074,17 @@ service DataNodeService {
   /** Fetches the staged file from that node, unless it is here whole; durable on return. */
   Status stageFrom(1: LoadFileRef file, 2: DataNodeLocation node)
 }
+
+struct SecretAnswer {
+  1: required Status status
+  /** The name of the SecretStage that the node has now. */
+  2: required string stage
+  /** Set if the node keeps the secret that an earlier leader has begun to distribute. */
+  3: optional string earlierOffer
+}
+
+/** Served on both internal ports, multiplexed under the name "secret". Needs feature level 7. */
+service SecretService {
+  /** Stores the secret unless the node has another one, and advances to the named SecretStage. Idempotent. */
+  SecretAnswer offer(1: string secret, 2: string stage)
+}

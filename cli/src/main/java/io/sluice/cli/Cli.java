@@ -1,5 +1,6 @@
 package io.sluice.cli;
 
+import io.sluice.cli.server.LocalPassword;
 import io.sluice.cli.server.ServerAddress;
 import io.sluice.cli.server.TrustStore;
 import io.sluice.cli.shell.InteractiveShell;
@@ -93,9 +94,16 @@ public final class Cli implements Callable<Integer> {
       names = {"-pw", "--password"},
       paramLabel = "PASSWORD",
       scope = ScopeType.INHERIT,
-      defaultValue = "${env:SLUICE_PASSWORD:-root}",
-      description = "Password (default: $SLUICE_PASSWORD, else root).")
+      defaultValue = "${env:SLUICE_PASSWORD}",
+      description =
+          "Password (default: $SLUICE_PASSWORD, else root's at a node of this machine, else root).")
   private String password;
+
+  @Option(
+      names = {"-W", "--ask-password"},
+      scope = ScopeType.INHERIT,
+      description = "Ask for the password at the terminal.")
+  private boolean asksPassword;
 
   @Option(
       names = {"-usessl", "--use-ssl"},
@@ -297,7 +305,27 @@ public final class Cli implements Callable<Integer> {
     }
     TrustStore trust = useSsl ? new TrustStore(trustStore, trustStorePassword) : null;
     ZoneId zone = timeZone == null ? ZoneId.systemDefault() : zoneOf(timeZone);
-    return new ServerAddress(host, port, user, password, zone, connectTimeoutMs, trust);
+    return new ServerAddress(host, port, user, password(), zone, connectTimeoutMs, trust);
+  }
+
+  private String password() {
+    if (asksPassword) {
+      password = typedPassword();
+      asksPassword = false;
+    }
+    if (password == null && user.equals("root")) {
+      password = LocalPassword.find(host, port, System.getenv()).orElse(null);
+    }
+    return password == null ? ServerAddress.DEFAULT_PASSWORD : password;
+  }
+
+  private String typedPassword() {
+    if (!console.interactive()) {
+      throw new ParameterException(
+          spec.commandLine(), "-W needs a terminal; set SLUICE_PASSWORD instead");
+    }
+    char[] typed = System.console().readPassword("Password of %s: ", user);
+    return typed == null ? "" : new String(typed);
   }
 
   /** The zone of this name, or a usage error. */

@@ -219,13 +219,13 @@ public final class ConfigNode implements AutoCloseable {
 
   private void completeFounding(Founding founding, NodeFolder folder)
       throws IOException, InterruptedException {
-    if (founding.isExpectedByOthers()) {
+    if (founding.isExpectedByOthers(server)) {
       close();
       folder.discardIfTentative();
       throw new IOException(
           ("%s has no metadata, but the nodes of a running cluster expect a ConfigNode at %s, so no second cluster is created."
                   + " Mount or restore the directory. If it is lost, run REMOVE CONFIGNODE, and name another ConfigNode in cn_target_config_node_list."
-                  + " To create a new cluster, stop the old nodes first. See docs/operate/recovery.md.")
+                  + " To create a new cluster, stop the old nodes first, and give all new ones the same secret. See docs/operate/recovery.md.")
               .formatted(options.folder(), internal()));
     }
     folder.confirm(identity.clusterId());

@@ -18,9 +18,12 @@ import io.sluice.common.node.Reconfiguration;
 import io.sluice.common.node.SeenConfigNodes;
 import io.sluice.common.time.WallClock;
 import io.sluice.confignode.ConfigNodeOptions.Tuning;
+import io.sluice.confignode.core.metadata.ClusterImage;
+import io.sluice.confignode.senders.SenderLockouts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A ConfigNode as the settings describe it. */
 public final class ConfigNodeRole implements NodeRole {
@@ -36,6 +39,15 @@ public final class ConfigNodeRole implements NodeRole {
         settings.folder(Parameters.CN_SYSTEM_DIR), settings.get(Parameters.CLUSTER_NAME));
   }
 
+  @Override
+  public List<String> lockouts(Settings settings) throws IOException {
+    ClusterImage image = NodeFolder.metadataIn(settings.folder(Parameters.CN_SYSTEM_DIR));
+    return Stream.concat(
+            RootLockout.of(image, settings.hasNode("datanode"), System.getenv()).stream(),
+            SenderLockouts.of(settings, image).stream())
+        .toList();
+  }
+
   private static void checkPorts(Settings settings, PortCheck.Rule rule) throws IOException {
     for (var port :
         List.of(
@@ -47,9 +59,12 @@ public final class ConfigNodeRole implements NodeRole {
   }
 
   @Override
-  public AutoCloseable start(Settings settings, Reconfiguration reconfiguration, NodeFault fault)
+  public AutoCloseable start(
+      Settings settings,
+      ClusterCertificates certificates,
+      Reconfiguration reconfiguration,
+      NodeFault fault)
       throws NodeStartException {
-    ClusterCertificates certificates = ClusterCertificates.open(settings, reconfiguration);
     MetricsEndpoint metrics = null;
     boolean started = false;
     try {
@@ -69,16 +84,13 @@ public final class ConfigNodeRole implements NodeRole {
       node.start();
       metrics.readiness().started(node.group()::unreadiness);
       started = true;
-      return new Running(node, metrics, certificates, lastStop);
+      return new Running(node, metrics, lastStop);
     } catch (IOException e) {
       throw new NodeStartException(FileTrouble.textOf(e), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new NodeStartException("told to stop while starting", e);
     } finally {
-      if (!started) {
-        certificates.close();
-      }
       if (!started && metrics != null) {
         metrics.close();
       }
@@ -117,8 +129,7 @@ public final class ConfigNodeRole implements NodeRole {
         tls);
   }
 
-  private record Running(
-      ConfigNode node, MetricsEndpoint metrics, ClusterCertificates certificates, LastStop lastStop)
+  private record Running(ConfigNode node, MetricsEndpoint metrics, LastStop lastStop)
       implements AutoCloseable {
     @Override
     public void close() throws IOException {
@@ -127,7 +138,6 @@ public final class ConfigNodeRole implements NodeRole {
       node.group().handOver();
       node.close();
       metrics.close();
-      certificates.close();
       if (summarizes) {
         lastStop.write(node.clusterId(), WallClock.SYSTEM.nowMs());
       }

@@ -2,7 +2,9 @@ package io.sluice.confignode;
 
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.file.StateFile;
+import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.raft.MetadataGroup;
+import io.sluice.confignode.raft.StoredMetadata;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -156,6 +158,12 @@ final class NodeFolder implements AutoCloseable {
           "directory %s belongs to cluster %s, but cluster_name is %s. Restore the previous cluster_name, or choose another directory."
               .formatted(folder, stored, clusterName));
     }
+  }
+
+  /** Reads the metadata of a node that has started before. Another process may have locked it. */
+  static ClusterImage metadataIn(Path folder) throws IOException {
+    UUID clusterId = identityIn(folder).orElseThrow().clusterId();
+    return new StoredMetadata(folder.resolve("raft").resolve(clusterId.toString())).image();
   }
 
   private static Optional<NodeIdentity> identityIn(Path folder) throws IOException {

@@ -2,6 +2,7 @@ package io.sluice.crash;
 
 import io.sluice.common.config.Settings;
 import io.sluice.common.config.SettingsException;
+import io.sluice.common.node.ClusterCertificates;
 import io.sluice.common.node.NodeRole;
 import io.sluice.common.node.NodeStartException;
 import io.sluice.common.node.Reconfiguration;
@@ -57,8 +58,11 @@ final class EmbeddedNode implements AutoCloseable {
     Reconfiguration reconfiguration = new Reconfiguration(() -> settings, settings);
     EmbeddedNode node = new EmbeddedNode(ports);
     try {
+      var certificates =
+          ClusterCertificates.open(reconfiguration, NodeRole.ofProcess("standalone"), Map.of());
+      certificates.tls().secret().store();
       for (NodeRole role : List.of(new ConfigNodeRole(), new DataNodeRole())) {
-        node.roles.push(role.start(settings, reconfiguration, node.fault::set));
+        node.roles.push(role.start(settings, certificates, reconfiguration, node.fault::set));
       }
       return node;
     } catch (NodeStartException e) {

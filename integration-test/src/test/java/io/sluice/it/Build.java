@@ -9,6 +9,9 @@ import java.util.regex.Pattern;
 
 /** The checkout under test; its nodes are started from the jars built there. */
 public final class Build {
+  /** The commit of version 0.6.0. */
+  public static final String PREVIOUS_RELEASE = "03499c83";
+
   private Build() {}
 
   /** The checkout. */

@@ -82,11 +82,11 @@ public final class TestClusters
    * Creates a cluster whose nodes are started by another launcher than the checkout's, with its
    * configuration.
    */
-  public LocalCluster startedBy(Path script, Path conf) {
+  public LocalCluster startedBy(String name, Path script, Path conf) {
     Map<String, String> environment = Map.of("JAVA_HOME", System.getProperty("java.home"));
     return added(
         new LocalCluster(
-            "own", folder.path(), new LocalNode.Launcher(script, conf, environment), Map.of()));
+            name, folder.path(), new LocalNode.Launcher(script, conf, environment), Map.of()));
   }
 
   private LocalCluster named(String name, Map<String, String> settings, Place.Network places) {

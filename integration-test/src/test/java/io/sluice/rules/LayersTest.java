@@ -20,6 +20,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.net.InternalServer;
+import io.sluice.common.net.LocalAddresses;
 import io.sluice.common.node.Main;
 import io.sluice.common.path.InvisibleCharacters;
 import io.sluice.common.sync.frame.Frame;
@@ -187,7 +188,8 @@ class LayersTest {
                             WallClock.class,
                             LocalReading.class,
                             ImplausibleTimes.class,
-                            InvisibleCharacters.class))))
+                            InvisibleCharacters.class,
+                            LocalAddresses.class))))
         .check(SLUICE);
   }
 

@@ -17,6 +17,9 @@ public record ServerAddress(
     ZoneId zone,
     int connectTimeoutMs,
     TrustStore trust) {
+  /** The password that IoTDB's clients send if they are given none. */
+  public static final String DEFAULT_PASSWORD = "root";
+
   /** Without TLS. */
   public ServerAddress(
       String host, int port, String user, String password, ZoneId zone, int connectTimeoutMs) {

@@ -118,6 +118,14 @@ public final class ServerConnection implements AutoCloseable {
     hello.putToConfiguration("version", "V_1_0");
     hello.putToConfiguration("sql_dialect", "tree");
     TSOpenSessionResp welcome = client.openSession(hello);
+    if (welcome.getStatus().getCode() == TSStatusCode.WRONG_LOGIN_PASSWORD.getStatusCode()
+        && address.password().equals(ServerAddress.DEFAULT_PASSWORD)) {
+      welcome
+          .getStatus()
+          .setMessage(
+              welcome.getStatus().getMessage()
+                  + ". Use -W or set SLUICE_PASSWORD. On the node's machine, its account and sudo find the generated password of root.");
+    }
     requireSuccess(welcome.getStatus());
     Map<String, String> configuration =
         welcome.isSetConfiguration() ? welcome.getConfiguration() : Map.of();

@@ -3,6 +3,7 @@ package io.sluice.tools.bench;
 import io.sluice.common.status.StatusCode;
 import io.sluice.tools.figures.Figures;
 import io.sluice.tools.local.LocalCluster;
+import io.sluice.tools.local.LocalSecrets;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
@@ -24,7 +25,7 @@ record BenchClient(Session session) implements AutoCloseable {
   }
 
   static BenchClient at(String host, int port) throws IoTDBConnectionException {
-    return at(host, port, "root", true);
+    return at(host, port, LocalSecrets.ROOT_PASSWORD, true);
   }
 
   /**

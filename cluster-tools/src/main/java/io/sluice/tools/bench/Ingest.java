@@ -1,5 +1,6 @@
 package io.sluice.tools.bench;
 
+import io.sluice.tools.local.LocalSecrets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -19,13 +20,18 @@ record Ingest(Workload workload, int threads, boolean compressing) {
 
   /** How many seconds it took. */
   double into(String host, int port) throws Exception {
+    return into(host, port, LocalSecrets.ROOT_PASSWORD);
+  }
+
+  /** The same for a server that this process has not started. */
+  double into(String host, int port, String rootPassword) throws Exception {
     AtomicInteger nextDevice = new AtomicInteger();
     ExecutorService clients = Executors.newFixedThreadPool(threads);
     try {
       List<Future<?>> writers = new ArrayList<>();
       long from = System.nanoTime();
       for (int i = 0; i < threads; i++) {
-        writers.add(clients.submit(() -> write(host, port, nextDevice)));
+        writers.add(clients.submit(() -> write(host, port, rootPassword, nextDevice)));
       }
       for (Future<?> writer : writers) {
         writer.get();
@@ -36,8 +42,9 @@ record Ingest(Workload workload, int threads, boolean compressing) {
     }
   }
 
-  private Void write(String host, int port, AtomicInteger nextDevice) throws Exception {
-    try (BenchClient client = BenchClient.at(host, port, "root", compressing)) {
+  private Void write(String host, int port, String rootPassword, AtomicInteger nextDevice)
+      throws Exception {
+    try (BenchClient client = BenchClient.at(host, port, rootPassword, compressing)) {
       for (int device = nextDevice.getAndIncrement();
           device < workload.devices();
           device = nextDevice.getAndIncrement()) {

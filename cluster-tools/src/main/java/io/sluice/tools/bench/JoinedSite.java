@@ -4,6 +4,7 @@ import io.sluice.common.thread.Backoff;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
+import io.sluice.tools.local.LocalSecrets;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -22,7 +23,7 @@ import org.apache.iotdb.rpc.IoTDBConnectionException;
 @SuppressWarnings("try") // Stopping a node can be interrupted.
 final class JoinedSite implements AutoCloseable {
   static final String SENSOR_USER = "sensors";
-  static final String PASSWORD = "bench-password";
+  static final String PASSWORD = LocalSecrets.ROOT_PASSWORD;
 
   private static final int INPUT_PORT = 1883;
   private static final String NAME = "site17";
@@ -33,8 +34,7 @@ final class JoinedSite implements AutoCloseable {
 
   JoinedSite(Path edgeFolder, Path cloudFolder) throws IOException {
     LocalNode.Launcher launcher =
-        LocalNode.Launcher.withDefaultMemory()
-            .with(Map.of("SLUICE_ROOT_PASSWORD", PASSWORD, "SLUICE_SENSOR_PASSWORD", PASSWORD));
+        LocalNode.Launcher.withDefaultMemory().with(Map.of("SLUICE_SENSOR_PASSWORD", PASSWORD));
     edge = new LocalCluster(NAME, edgeFolder, launcher, Map.of()).addStandalone();
     cloud =
         new LocalCluster(

@@ -2,6 +2,7 @@ package io.sluice.tools.bench;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.sluice.tools.local.LocalSecrets;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
@@ -10,7 +11,7 @@ import java.net.URI;
 /** Posts line protocol with nanosecond timestamps to a node on this machine. */
 record LineProtocolClient(int port, String database, String token) {
   LineProtocolClient(int port, String database) {
-    this(port, database, "root:root");
+    this(port, database, "root:" + LocalSecrets.ROOT_PASSWORD);
   }
 
   void send(CharSequence lines) throws IOException {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.sluice.tools.local.LocalSecrets;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -98,7 +99,9 @@ record LocalHttp(int port) {
         (HttpURLConnection) URI.create("http://127.0.0.1:" + port + path).toURL().openConnection();
     request.setRequestProperty(
         "Authorization",
-        "Basic " + Base64.getEncoder().encodeToString("root:root".getBytes(UTF_8)));
+        "Basic "
+            + Base64.getEncoder()
+                .encodeToString(("root:" + LocalSecrets.ROOT_PASSWORD).getBytes(UTF_8)));
     return request;
   }
 

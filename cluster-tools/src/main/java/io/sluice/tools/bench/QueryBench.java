@@ -2,6 +2,7 @@ package io.sluice.tools.bench;
 
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
+import io.sluice.tools.local.LocalSecrets;
 import io.sluice.tools.local.ScratchFolder;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -73,7 +74,9 @@ final class QueryBench implements Callable<Integer> {
   @CommandLine.Option(
       names = "--at",
       paramLabel = "HOST:PORT",
-      description = "a Sluice that runs already, instead of a new one; " + FILLED)
+      description =
+          "a Sluice that runs already, instead of a new one, with root's password in SLUICE_PASSWORD; "
+              + FILLED)
   private String at;
 
   @CommandLine.Option(
@@ -102,7 +105,7 @@ final class QueryBench implements Callable<Integer> {
     Workload workload = new Workload(devices, measurements, rows, 1_000, 1);
     checkOptions(workload);
     if (at != null) {
-      measure(workload, at);
+      measure(workload, at, System.getenv().getOrDefault("SLUICE_PASSWORD", "root"));
       return 0;
     }
     if (!chosen(workload).isEmpty() || !chosenHeld(workload).isEmpty()) {
@@ -160,14 +163,14 @@ final class QueryBench implements Callable<Integer> {
             new LocalCluster("node", folder.path(), LocalNode.Launcher.fromSystem(), Map.of())) {
       cluster.addConfigNode().start();
       cluster.addDataNode().start();
-      measure(workload, "127.0.0.1:" + cluster.clientPort(0));
+      measure(workload, "127.0.0.1:" + cluster.clientPort(0), LocalSecrets.ROOT_PASSWORD);
     }
   }
 
   /**
    * @param sluice address of the server to measure
    */
-  private void measure(Workload workload, String sluice) throws Exception {
+  private void measure(Workload workload, String sluice, String rootPassword) throws Exception {
     List<String> addresses = new ArrayList<>(List.of(sluice));
     if (beside != null) {
       addresses.add(beside);
@@ -177,7 +180,12 @@ final class QueryBench implements Callable<Integer> {
       for (String address : addresses) {
         int colon = address.lastIndexOf(':');
         int port = Integer.parseInt(address.substring(colon + 1));
-        servers.add(filled(workload, address.substring(0, colon), port));
+        servers.add(
+            filled(
+                workload,
+                address.substring(0, colon),
+                port,
+                address.equals(sluice) ? rootPassword : "root"));
       }
       if (!chosen(workload).isEmpty()) {
         measure(workload, servers);
@@ -190,15 +198,16 @@ final class QueryBench implements Callable<Integer> {
     }
   }
 
-  private static BenchClient filled(Workload workload, String host, int port) throws Exception {
-    BenchClient client = BenchClient.at(host, port);
+  private static BenchClient filled(Workload workload, String host, int port, String rootPassword)
+      throws Exception {
+    BenchClient client = BenchClient.at(host, port, rootPassword, /* compressing= */ true);
     if (client.has("show databases " + Workload.DATABASE)) {
       if (client.count() == workload.points()) {
         return client;
       }
       client.session().executeNonQueryStatement("delete database " + Workload.DATABASE);
     }
-    new Ingest(workload, 2, false).into(host, port);
+    new Ingest(workload, 2, false).into(host, port, rootPassword);
     client.session().executeNonQueryStatement("flush");
     long count = client.count();
     if (count != workload.points()) {

@@ -2,6 +2,7 @@ package io.sluice.tools.bench;
 
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
+import io.sluice.tools.local.LocalSecrets;
 import io.sluice.tools.local.ScratchFolder;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,7 +38,11 @@ public record RunningHoursBench(int sites, int days, int warmUps, int runs) {
       LocalNode node = cluster.addStandalone();
       node.start();
       try (BenchClient client =
-          BenchClient.at("127.0.0.1", cluster.clientPort(0), "root", /* compressing= */ false)) {
+          BenchClient.at(
+              "127.0.0.1",
+              cluster.clientPort(0),
+              LocalSecrets.ROOT_PASSWORD,
+              /* compressing= */ false)) {
         long minutes = 0;
         for (int site = 0; site < sites; site++) {
           minutes += write(client, site);

@@ -3,6 +3,7 @@ package io.sluice.tools.bench;
 import io.sluice.common.net.FreePorts;
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
+import io.sluice.tools.local.LocalSecrets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -48,7 +49,8 @@ final class ServerPair implements AutoCloseable {
   }
 
   BenchClient connect() throws IoTDBConnectionException {
-    return BenchClient.at("127.0.0.1", cluster.clientPort(0), "root", /* compressing= */ false);
+    return BenchClient.at(
+        "127.0.0.1", cluster.clientPort(0), LocalSecrets.ROOT_PASSWORD, /* compressing= */ false);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.sluice.tools.demo;
 
+import io.sluice.tools.local.LocalSecrets;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -54,7 +55,7 @@ public record AllRows(SortedMap<String, SortedMap<Long, String>> series) {
         .host("127.0.0.1")
         .port(port)
         .username("root")
-        .password("root")
+        .password(LocalSecrets.ROOT_PASSWORD)
         .fetchSize(FETCH_ROWS)
         .enableAutoFetch(false)
         .enableRedirection(false)

@@ -3,6 +3,7 @@ package io.sluice.tools.demo;
 import io.sluice.cli.Cli;
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
+import io.sluice.tools.local.LocalSecrets;
 import io.sluice.tools.local.ScratchFolder;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -179,6 +180,8 @@ public final class Demo implements Callable<Integer> {
               "--zone",
               "UTC",
               "--last-wins",
+              "-pw",
+              LocalSecrets.ROOT_PASSWORD,
               "-p",
               Integer.toString(edge.clientPort(0)));
       if (status != 0) {

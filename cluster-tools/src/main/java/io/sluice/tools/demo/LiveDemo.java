@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
+import io.sluice.tools.local.LocalSecrets;
 import io.sluice.tools.local.ScratchFolder;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -62,7 +63,9 @@ final class LiveDemo {
       out.println("  " + LiveFleet.name(site) + "  " + LiveFleet.console(fleet.edge(site)));
     }
     out.println();
-    out.println("Open the cloud's console, and log in as root with the password root.");
+    out.println(
+        "Open the cloud's console, and log in as root with the password "
+            + LocalSecrets.ROOT_PASSWORD);
     out.println(
         "Press Enter to unplug "
             + LiveFleet.name(UNPLUGGED_SITE)

@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import io.sluice.common.net.FreePorts;
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
+import io.sluice.tools.local.LocalSecrets;
 import io.sluice.tools.local.SimulatedPlc;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -162,7 +163,7 @@ public final class LiveFleet implements AutoCloseable {
         new Session.Builder()
             .host("127.0.0.1")
             .port(node.clientAddress().getPort())
-            .password("root")
+            .password(LocalSecrets.ROOT_PASSWORD)
             .enableAutoFetch(false)
             .maxRetryCount(0)
             .build();

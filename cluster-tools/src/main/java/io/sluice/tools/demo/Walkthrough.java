@@ -4,6 +4,7 @@ import io.sluice.cli.server.ServerAddress;
 import io.sluice.cli.shell.Outcome;
 import io.sluice.cli.shell.StatementRunner;
 import io.sluice.cli.time.ElapsedClock;
+import io.sluice.tools.local.LocalSecrets;
 import java.io.PrintWriter;
 import java.time.ZoneId;
 
@@ -20,7 +21,8 @@ final class Walkthrough implements AutoCloseable {
     this.out = out;
     this.runner =
         new StatementRunner(
-            new ServerAddress("127.0.0.1", port, "root", "root", zone, CONNECT_MS_MAX),
+            new ServerAddress(
+                "127.0.0.1", port, "root", LocalSecrets.ROOT_PASSWORD, zone, CONNECT_MS_MAX),
             out,
             out,
             ElapsedClock.SYSTEM);

@@ -3,6 +3,7 @@ package io.sluice.tools.fleet;
 import io.sluice.tools.figures.Figures;
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
+import io.sluice.tools.local.LocalSecrets;
 import io.sluice.tools.local.ScratchFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -124,7 +125,7 @@ public final class FleetBench implements Callable<Integer> {
             .host("127.0.0.1")
             .port(port)
             .username("root")
-            .password("root")
+            .password(LocalSecrets.ROOT_PASSWORD)
             .build();
     session.open();
     try (SessionDataSet counts =

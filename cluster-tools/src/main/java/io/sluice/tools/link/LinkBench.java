@@ -2,6 +2,7 @@ package io.sluice.tools.link;
 
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
+import io.sluice.tools.local.LocalSecrets;
 import io.sluice.tools.local.ScratchFolder;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -109,7 +110,12 @@ public final class LinkBench implements Callable<Integer> {
 
   private Session connect(int port) throws IoTDBConnectionException {
     Session session =
-        new Session.Builder().host("127.0.0.1").port(port).enableRedirection(false).build();
+        new Session.Builder()
+            .host("127.0.0.1")
+            .port(port)
+            .password(LocalSecrets.ROOT_PASSWORD)
+            .enableRedirection(false)
+            .build();
     session.open();
     resources.add(session);
     return session;

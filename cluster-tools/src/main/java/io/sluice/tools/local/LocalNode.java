@@ -136,6 +136,7 @@ public final class LocalNode implements AutoCloseable {
     command.addAll(List.of("--home", home.toString(), "--conf", home.resolve("conf").toString()));
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().put(SHARED_MACHINE, "true");
+    builder.environment().putAll(LocalSecrets.ENVIRONMENT);
     builder.environment().putAll(launcher.environment());
     builder
         .environment()

@@ -2,6 +2,7 @@ package io.sluice.tools.mqtt;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.sluice.tools.local.LocalSecrets;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -39,7 +40,7 @@ public final class MqttPublisher implements AutoCloseable {
 
   /** Connects as root, with a clean session. */
   public static MqttPublisher connect(InetSocketAddress node) throws IOException {
-    return connect(node, "root", "root");
+    return connect(node, "root", LocalSecrets.ROOT_PASSWORD);
   }
 
   /** Connects with a clean session. */

@@ -12,10 +12,9 @@ public final class NodeTlsParameters {
           "enable_internal_ssl",
           Parameter.oneOf("false", "optional", "preferred", "true"),
           "false",
-          "Whether the nodes of the cluster use mutual TLS. optional: this node"
-              + " accepts TLS and plain connections, and opens plain ones. preferred: it"
-              + " accepts both, and opens TLS connections. To change a running cluster from"
-              + " false to true, take all nodes through both steps; see docs/operate/tls.md.");
+          "Whether nodes need a certificate in addition to the cluster secret. With optional or"
+              + " preferred, this node shows its certificate but requires none. To change a running"
+              + " cluster from false to true, take all nodes through optional; see docs/operate/tls.md.");
   public static final Parameter<String> KEY_STORE =
       atRestart(
           "internal_key_store_path",
@@ -44,9 +43,23 @@ public final class NodeTlsParameters {
           "",
           "The password of internal_trust_store_path. A PEM file needs none.");
 
+  public static final Parameter<String> SECRET_FILE =
+      atRestart(
+          "cluster_secret_file",
+          Parameter.text("a file with one line of text"),
+          "",
+          "The secret that the nodes of the cluster share, unless SLUICE_CLUSTER_SECRET sets it."
+              + " A node needs it only to join a cluster. The first node creates a secret if it"
+              + " gets none, and sluice secret prints it.");
+
   static final List<Parameter<?>> ALL =
       List.of(
-          ENABLE_INTERNAL_SSL, KEY_STORE, KEY_STORE_PASSWORD, TRUST_STORE, TRUST_STORE_PASSWORD);
+          SECRET_FILE,
+          ENABLE_INTERNAL_SSL,
+          KEY_STORE,
+          KEY_STORE_PASSWORD,
+          TRUST_STORE,
+          TRUST_STORE_PASSWORD);
 
   private NodeTlsParameters() {}
 

@@ -208,6 +208,16 @@ public final class Settings {
     return parameter.shown(text(parameter));
   }
 
+  /** Returns the system directory of the role {@code confignode} or {@code datanode}. */
+  public Path systemDirectory(String role) {
+    return folder(NodePlacement.OF_ROLE.get(role).systemDirectory());
+  }
+
+  /** Returns whether a node of this role has started with these settings. */
+  public boolean hasNode(String role) throws IOException {
+    return NodePlacement.OF_ROLE.get(role).hasNode(systemDirectory(role));
+  }
+
   /** Returns the home directory of the node. */
   public Path home() {
     return home;

@@ -69,7 +69,9 @@ public enum Feature {
   RESTORED_SERIES(6, "RESTORE"),
   UNCONFIRMED_SLICES(6, "deferrals that keep the unconfirmed slices of an earlier backlog"),
   REMOTE_OPERATIONS(
-      6, "starting, releasing and recomputing at senders, their sampling and their usage");
+      6, "starting, releasing and recomputing at senders, their sampling and their usage"),
+  CLUSTER_SECRET(7, "the cluster secret"),
+  UNLISTED_ADDRESSES(7, "the refusal of senders without a user at a cloud with an authority");
 
   private final int level;
   private final String description;

@@ -10,17 +10,21 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Decides who may read the metrics, whose labels name databases, pipes and edges: this machine, and
  * whoever has the token in {@code metrics_token_file}. Immutable.
  */
 public final class MetricsAccess {
+  private static final Logger LOG = LoggerFactory.getLogger(MetricsAccess.class);
   private static final int TOKEN_CHARS_MIN = 16;
   private static final int FILE_BYTES_MAX = 4_096;
   private static final Pattern TOKEN = Pattern.compile("[!-~]{" + TOKEN_CHARS_MIN + ",}");
@@ -39,7 +43,7 @@ public final class MetricsAccess {
   /**
    * Reads the token, if the settings name a file.
    *
-   * @throws IOException if the file cannot be read or has no usable token
+   * @throws IOException if the file exists, and cannot be read or has no usable token
    */
   public static MetricsAccess of(Settings settings) throws IOException {
     return of(settings, LocalAddresses::contains);
@@ -54,6 +58,11 @@ public final class MetricsAccess {
     byte[] content;
     try (InputStream in = Files.newInputStream(file)) {
       content = in.readNBytes(FILE_BYTES_MAX + 1);
+    } catch (NoSuchFileException e) {
+      // A restored node has the setting but not the file, and must still store its data.
+      LOG.warn(
+          "Other hosts cannot read the metrics, because metrics_token_file {} is missing", file);
+      return null;
     } catch (IOException e) {
       throw new IOException("metrics_token_file cannot be read: " + FileTrouble.textOf(e), e);
     }

@@ -26,18 +26,22 @@ final class AcceptedSocket extends TlsSocket {
   private final String service;
   private final NodeTls tls;
   private final CallWatch watch;
+  private final Runnable onStranger;
   private boolean begun;
+  private boolean plain;
 
   /**
    * @param service names the server in the log
+   * @param onStranger runs if the other end is a node, but not a member
    */
-  AcceptedSocket(Socket socket, String service, NodeTls tls, CallWatch watch)
+  AcceptedSocket(Socket socket, String service, NodeTls tls, CallWatch watch, Runnable onStranger)
       throws TTransportException {
     super(socket);
     this.socket = socket;
     this.service = service;
     this.tls = tls;
     this.watch = watch;
+    this.onStranger = onStranger;
   }
 
   @Override
@@ -46,7 +50,11 @@ final class AcceptedSocket extends TlsSocket {
       begun = true;
       begin();
     }
-    return super.read(bytes, offset, length);
+    int count = super.read(bytes, offset, length);
+    if (plain && !tls.takesPlain()) {
+      throw new TTransportException(TTransportException.END_OF_FILE, NodeTls.PLAIN_REFUSED);
+    }
+    return count;
   }
 
   private void begin() throws TTransportException {
@@ -62,6 +70,9 @@ final class AcceptedSocket extends TlsSocket {
           refused("no handshake within " + NodeTls.HANDSHAKE_MS_MAX + " ms");
         } else if (!socket.isClosed()) { // else by this server's end
           refused(TlsFailure.reason(e));
+          if (TlsFailure.isRefusal(e)) {
+            onStranger.run();
+          }
           awaitAlertRead();
         }
         throw new TTransportException(TTransportException.END_OF_FILE, e);
@@ -80,14 +91,18 @@ final class AcceptedSocket extends TlsSocket {
     if (first == NodeTls.HANDSHAKE_BYTE) {
       // Leaves the socket open when the handshake fails: see awaitAlertRead.
       SSLSocket secured =
-          (SSLSocket) tls.newContext().getSocketFactory().createSocket(socket, seen, false);
+          (SSLSocket) tls.context().getSocketFactory().createSocket(socket, seen, false);
       secured.setNeedClientAuth(true);
       secured.startHandshake();
       protectedBy(secured);
+    } else if (first == OwnPorts.FIRST_BYTE && tls.ownPorts().recognizes(socket.getInputStream())) {
+      inputStream_ = new BufferedInputStream(socket.getInputStream());
     } else if (tls.takesPlain()) {
+      plain = true;
       inputStream_ = new BufferedInputStream(all);
     } else {
       PlainRefusal.answer(all, socket.getOutputStream());
+      onStranger.run();
       throw new TTransportException("a plain connection; " + NodeTls.PLAIN_REFUSED);
     }
   }

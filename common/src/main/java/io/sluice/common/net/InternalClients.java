@@ -163,6 +163,7 @@ public final class InternalClients<C extends TServiceClient> implements AutoClos
       } catch (TApplicationException e) {
         if (e.getType() == TApplicationException.UNSUPPORTED_CLIENT_TYPE) {
           refused(connection.node(), e.getMessage());
+          tls.plainRefusedBy(connection.node());
         }
         throw e;
       }
@@ -202,7 +203,8 @@ public final class InternalClients<C extends TServiceClient> implements AutoClos
       Deque<Connection<C>> connections = idle.get(node);
       while (connections != null && !connections.isEmpty()) {
         Connection<C> connection = connections.pop();
-        if (clock.nowMs() - connection.idleSinceMs() < IDLE_MS_MAX) {
+        if (clock.nowMs() - connection.idleSinceMs() < IDLE_MS_MAX
+            && connection.secure() == tls.connectsWithTls(node)) {
           return connection;
         }
         connection.close();
@@ -212,32 +214,34 @@ public final class InternalClients<C extends TServiceClient> implements AutoClos
   }
 
   private Connection<C> open(Endpoint node) throws TException {
-    TSocket socket = connect(node);
+    boolean secure = tls.connectsWithTls(node);
+    TSocket socket = connect(node, secure);
     TFramedTransport transport = new TFramedTransport(socket, InternalServer.FRAME_BYTES_MAX);
     return new Connection<>(
         node,
         socket.getSocket(),
         transport,
         factory.getClient(new TBinaryProtocol(transport)),
+        secure,
         0,
         false);
   }
 
   /** The TLS handshake happens during the first call, so that the call's patience covers it too. */
-  private TSocket connect(Endpoint node) throws TException {
+  private TSocket connect(Endpoint node, boolean secure) throws TException {
     TlsSocket socket =
         new TlsSocket(node.getHost(), node.getPort(), callTimeoutMs, connectTimeoutMs);
     socket.open();
-    if (tls.connectsWithTls()) {
-      try {
-        SSLSocketFactory sockets = tls.newContext().getSocketFactory();
+    try {
+      if (secure && !tls.ownPorts().greet(socket.getSocket())) {
+        SSLSocketFactory sockets = tls.context().getSocketFactory();
         socket.protectedBy(
             (SSLSocket)
                 sockets.createSocket(socket.getSocket(), node.getHost(), node.getPort(), false));
-      } catch (IOException e) {
-        socket.close();
-        throw new TTransportException(TTransportException.NOT_OPEN, e);
       }
+    } catch (IOException e) {
+      socket.close();
+      throw new TTransportException(TTransportException.NOT_OPEN, e);
     }
     return socket;
   }
@@ -303,10 +307,11 @@ public final class InternalClients<C extends TServiceClient> implements AutoClos
       Socket socket,
       TFramedTransport transport,
       C client,
+      boolean secure,
       long idleSinceMs,
       boolean reused) {
     Connection<C> idleFrom(long nowMs) {
-      return new Connection<>(node, socket, transport, client, nowMs, true);
+      return new Connection<>(node, socket, transport, client, secure, nowMs, true);
     }
 
     /** Closes the socket while another thread uses it, so that the call of that thread fails. */

@@ -49,7 +49,10 @@ public final class InternalServer implements AutoCloseable {
   private final OpenConnections connections = new OpenConnections();
   private final Thread acceptor;
   private final int port;
+  private final InetSocketAddress address;
   private volatile boolean closed;
+  private volatile boolean called;
+  private volatile boolean calledByStranger;
 
   /**
    * Binds at once, so that a taken port is reported here.
@@ -72,12 +75,14 @@ public final class InternalServer implements AutoCloseable {
       throw new IOException("cannot listen on " + host + ":" + port + ": " + e.getMessage(), e);
     }
     this.port = socket.getLocalPort();
+    this.address = new InetSocketAddress(socket.getInetAddress(), this.port);
+    TProcessor services = SecretOffers.beside(processor, tls.secret());
     this.workers = new ConnectionThreads(name, CONNECTIONS_MAX);
     try {
       this.server =
           new TThreadPoolServer(
               new TThreadPoolServer.Args(new Listener(socket))
-                  .processor((in, out) -> process(processor, in, out))
+                  .processor((in, out) -> process(services, in, out))
                   .protocolFactory(
                       new TBinaryProtocol.Factory(true, true, FRAME_BYTES_MAX, FRAME_BYTES_MAX))
                   .transportFactory(new TFramedTransport.Factory(FRAME_BYTES_MAX))
@@ -89,6 +94,9 @@ public final class InternalServer implements AutoCloseable {
       throw new IOException("cannot serve " + name + " on port " + this.port, e);
     }
     this.acceptor = DaemonThreads.named(name + "-accept").newThread(server::serve);
+    if (tls.secret().isUsed()) {
+      tls.ownPorts().add(address);
+    }
   }
 
   /**
@@ -106,8 +114,10 @@ public final class InternalServer implements AutoCloseable {
         server.stop();
       }
       TSocket accepted = super.accept();
+      called = true;
       return tls.takesTls()
-          ? new AcceptedSocket(accepted.getSocket(), name, tls, handshakes)
+          ? new AcceptedSocket(
+              accepted.getSocket(), name, tls, handshakes, () -> calledByStranger = true)
           : accepted;
     }
   }
@@ -137,6 +147,16 @@ public final class InternalServer implements AutoCloseable {
     return port;
   }
 
+  /** Returns whether anybody has connected, even if the handshake is still under way. */
+  public boolean wasCalled() {
+    return called;
+  }
+
+  /** Returns whether a node that is not a member of the cluster has been refused. */
+  public boolean wasCalledByStranger() {
+    return calledByStranger;
+  }
+
   /** Limits for both ends of an internal connection. */
   static TConfiguration limits() {
     return TConfiguration.custom()
@@ -153,6 +173,7 @@ public final class InternalServer implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
+    tls.ownPorts().remove(address);
     server.stop();
     connections.close();
     handshakes.close();

@@ -6,6 +6,7 @@ import io.sluice.common.config.NodeTlsParameters;
 import io.sluice.common.config.Parameter;
 import io.sluice.common.config.Settings;
 import io.sluice.common.config.SettingsException;
+import io.sluice.common.net.NodeSecret;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.thread.Lane;
 import io.sluice.common.time.WallClock;
@@ -13,7 +14,10 @@ import io.sluice.common.tls.CertificateRenewal;
 import io.sluice.common.tls.CertificateWatch;
 import io.sluice.common.tls.StoreFile;
 import io.sluice.common.tls.TlsIdentity;
+import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,32 +39,37 @@ public final class ClusterCertificates implements AutoCloseable, Reconfiguration
 
   private final Lane checks = Lane.serial("certificate-expiry");
 
-  private ClusterCertificates(Settings settings, WallClock clock) throws SettingsException {
+  private ClusterCertificates(Settings settings, NodeSecret secret, WallClock clock)
+      throws SettingsException {
     this.settings = settings;
     NodeTls.Use use = use(settings);
     if (use == NodeTls.Use.OFF) {
-      tls = NodeTls.OFF;
+      tls = new NodeTls(use, null, secret);
       identity = null;
       watch = null;
 
       return;
     }
     identity = TlsIdentity.load(keys(), trust());
-    tls = NodeTls.of(use, identity);
+    tls = new NodeTls(use, identity, secret);
 
     watch = new CertificateWatch(() -> identity, clock).lookingBy(checks);
     new CertificateRenewal(this::replaceExpired, clock).lookingBy(checks);
   }
 
   /**
-   * LOAD CONFIGURATION renews them from now on.
+   * LOAD CONFIGURATION renews them from now on. Nothing is written.
    *
+   * @param roles of the process
    * @throws NodeStartException naming parameter, file and cause when they cannot be used
    */
-  public static ClusterCertificates open(Settings settings, Reconfiguration reconfiguration)
-      throws NodeStartException {
+  public static ClusterCertificates open(
+      Reconfiguration reconfiguration, List<String> roles, Map<String, String> environment)
+      throws NodeStartException, IOException {
+    Settings settings = reconfiguration.running();
+    NodeSecret secret = new SecretSources(settings, environment).forRoles(roles);
     try {
-      ClusterCertificates opened = new ClusterCertificates(settings, WallClock.SYSTEM);
+      ClusterCertificates opened = new ClusterCertificates(settings, secret, WallClock.SYSTEM);
       reconfiguration.onReload(opened);
       return opened;
     } catch (SettingsException e) {

@@ -78,15 +78,18 @@ public final class Main {
   private synchronized void start(List<String> roles) throws NodeStartException {
     Reconfiguration reconfiguration;
     Settings settings;
+    ClusterCertificates certificates;
     try {
       reconfiguration =
           StartConfiguration.load(home(), roles, "run/native-" + String.join("-", roles));
       settings = reconfiguration.running();
       PrivatePaths.close(settings, roles);
       reconfiguration.onReloadOfFiles((fresh, dryRun) -> PrivatePaths.closeConfiguration(fresh));
+      certificates = ClusterCertificates.open(reconfiguration, roles, System.getenv());
       for (String role : roles) {
         settings.savePlacement(role);
       }
+      certificates.tls().secret().store();
     } catch (IOException | SettingsException e) {
       throw new NodeStartException(FileTrouble.textOf(e), e);
     }
@@ -98,7 +101,7 @@ public final class Main {
       Part part = new Part(name);
       markRemoved(name, false);
       try {
-        part.node = NodeRole.named(name).start(settings, reconfiguration, part);
+        part.node = NodeRole.named(name).start(settings, certificates, reconfiguration, part);
         running.push(part);
       } catch (NodeStartException e) {
         if (!part.removed || running.isEmpty()) {

@@ -2,7 +2,6 @@ package io.sluice.common.node;
 
 import io.sluice.common.config.Settings;
 import io.sluice.common.config.SettingsException;
-import io.sluice.common.net.NodeTls;
 import io.sluice.common.net.PortCheck;
 import java.io.IOException;
 import java.util.List;
@@ -51,18 +50,20 @@ public interface NodeRole {
    * out. Each text names who is affected and the step that prevents it. Changes nothing, and the
    * node may be running.
    */
-  default List<String> lockouts(Settings settings, NodeTls tls)
-      throws IOException, SettingsException {
-    return List.of();
-  }
+  List<String> lockouts(Settings settings) throws IOException;
 
   /**
    * Starts it and returns when it serves.
    *
+   * @param certificates those of the process, which outlast the role
    * @param fault for what is noticed while it serves
    * @return closes it again, with everything acknowledged on disk
    * @throws NodeStartException when it cannot run, with a line for the operator
    */
-  AutoCloseable start(Settings settings, Reconfiguration reconfiguration, NodeFault fault)
+  AutoCloseable start(
+      Settings settings,
+      ClusterCertificates certificates,
+      Reconfiguration reconfiguration,
+      NodeFault fault)
       throws NodeStartException;
 }

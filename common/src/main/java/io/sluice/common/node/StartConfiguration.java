@@ -4,6 +4,7 @@ import io.sluice.common.config.Settings;
 import io.sluice.common.config.SettingsException;
 import io.sluice.common.config.StartCheck;
 import io.sluice.common.config.StoredSettings;
+import io.sluice.common.metrics.MetricsAccess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,6 +34,7 @@ final class StartConfiguration {
     for (String role : roles) {
       NodeRole.named(role).check(reconfiguration.running());
     }
+    MetricsAccess.of(reconfiguration.running());
     return reconfiguration;
   }
 }

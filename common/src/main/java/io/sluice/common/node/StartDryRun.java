@@ -5,14 +5,17 @@ import io.sluice.common.config.Settings;
 import io.sluice.common.config.SettingsException;
 import io.sluice.common.file.FileTrouble;
 import io.sluice.common.net.PortCheck;
+import io.sluice.common.net.SecretStage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
  * The command {@code sluice check ROLE}, which tells whether this version can start a node with
- * this Java, configuration and free space. It opens no data, so another version may be running.
+ * this Java, configuration and free space. It also fails if an upgrade could lock out a sensor or
+ * an edge. It changes no data, so another version may be running.
  */
 public final class StartDryRun {
   /** Room for the native libraries, new log segments and the files that a restart seals. */
@@ -36,7 +39,10 @@ public final class StartDryRun {
     requireSpace(List.of(home));
     Reconfiguration configuration = StartConfiguration.load(home, roles, "run/native-check");
     Settings settings = configuration.running();
-    ClusterCertificates.open(settings, configuration).close();
+    SecretStage stage;
+    try (var certificates = ClusterCertificates.open(configuration, roles, System.getenv())) {
+      stage = certificates.tls().secret().stage();
+    }
     PortCheck.Rule ports = PortCheck.forNextStart();
     for (String role : roles) {
       NodeRole.named(role).dryRun(settings, ports);
@@ -48,6 +54,26 @@ public final class StartDryRun {
       requireSpace(settings.folders(Parameters.DN_SYSTEM_DIR));
       requireSpace(settings.folders(Parameters.DN_SYNC_DIR));
       requireSpace(settings.folders(Parameters.DN_DATA_DIR));
+    }
+    // A cluster that uses its secret has been upgraded, and has the new defaults already.
+    if (!stage.hasReached(SecretStage.SHARED)) {
+      requireNoLockout(settings, roles);
+    }
+  }
+
+  private static void requireNoLockout(Settings settings, List<String> roles)
+      throws IOException, NodeStartException {
+    List<String> lockouts = new ArrayList<>();
+    for (String role : roles) {
+      if (settings.hasNode(role)) {
+        lockouts.addAll(NodeRole.named(role).lockouts(settings));
+      }
+    }
+    if (!lockouts.isEmpty()) {
+      // UPGRADE_REFUSED has room for only the first line.
+      String more = lockouts.size() > 1 ? " sluice check lists further steps.\n" : "";
+      throw new NodeStartException(
+          lockouts.get(0) + more + String.join("\n", lockouts.subList(1, lockouts.size())), null);
     }
   }
 

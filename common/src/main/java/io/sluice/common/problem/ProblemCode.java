@@ -417,6 +417,12 @@ public enum ProblemCode {
       "Correct the paths of the query, which at an edge have no prefix, or drop it."),
   DEFAULT_PASSWORD(
       Origin.CLUSTER, Severity.WARNING, InCause.NONE, 60, "Run ALTER USER root SET PASSWORD."),
+  OPEN_PORTS(
+      Origin.CLUSTER,
+      Severity.WARNING,
+      InCause.NONE,
+      60,
+      "Follow the text. To replace a node before the cluster has its secret, start the new one with SLUICE_CLUSTER_SECRET=pending."),
   OTHER(
       Origin.NODE,
       Severity.WARNING,

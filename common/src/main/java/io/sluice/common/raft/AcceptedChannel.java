@@ -19,6 +19,7 @@ import org.apache.ratis.thirdparty.io.netty.handler.codec.http2.Http2Error;
 import org.apache.ratis.thirdparty.io.netty.handler.codec.http2.Http2Settings;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandler;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import org.apache.ratis.thirdparty.io.netty.util.ReferenceCountUtil;
 
 /**
  * The server's end of a Raft connection that may be protected or plain: its first byte tells. gRPC
@@ -56,7 +57,7 @@ final class AcceptedChannel extends ByteToMessageDecoder {
       context.pipeline().replace(this, null, handshake);
     } else if (tls.takesPlain()) {
       begin(context);
-      context.pipeline().remove(this);
+      context.pipeline().replace(this, null, new Plain());
     } else {
       in.skipBytes(in.readableBytes());
       if (!refused) {
@@ -72,7 +73,7 @@ final class AcceptedChannel extends ByteToMessageDecoder {
   }
 
   private SSLEngine engine() {
-    SSLEngine engine = tls.newContext().createSSLEngine();
+    SSLEngine engine = tls.context().createSSLEngine();
     engine.setUseClientMode(false);
     SSLParameters parameters = engine.getSSLParameters();
     parameters.setNeedClientAuth(true);
@@ -99,6 +100,19 @@ final class AcceptedChannel extends ByteToMessageDecoder {
   private void refused(ChannelHandlerContext context, String why) {
     InetSocketAddress peer = (InetSocketAddress) context.channel().remoteAddress();
     tls.refused("Raft: no connection from " + peer.getAddress().getHostAddress() + ": " + why);
+  }
+
+  /** Ends a plain connection once the node no longer takes any. */
+  private final class Plain extends ChannelInboundHandlerAdapter {
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object bytes) {
+      if (tls.takesPlain()) {
+        context.fireChannelRead(bytes);
+      } else {
+        ReferenceCountUtil.release(bytes);
+        context.close();
+      }
+    }
   }
 
   private final class Handshake extends ChannelInboundHandlerAdapter {

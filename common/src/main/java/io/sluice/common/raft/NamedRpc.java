@@ -5,6 +5,7 @@ import io.sluice.common.tls.TlsFailure;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.Set;
 import javax.net.ssl.SSLException;
 import org.apache.ratis.grpc.server.GrpcServices;
@@ -37,7 +38,16 @@ final class NamedRpc implements GrpcServices {
   private final RaftServer server;
   private final RaftTransport transport;
 
-  NamedRpc(GrpcServicesImpl wrapped, RaftServer server, RaftTransport transport) {
+  private final Runnable connectWithTls;
+  private final Set<RaftPeerId> others = new HashSet<>();
+  private boolean secure;
+
+  NamedRpc(
+      GrpcServicesImpl wrapped,
+      RaftServer server,
+      RaftTransport transport,
+      Runnable connectWithTls) {
+    this.connectWithTls = connectWithTls;
     this.wrapped = wrapped;
     this.server = server;
     this.transport = transport;
@@ -49,7 +59,31 @@ final class NamedRpc implements GrpcServices {
 
   @Override
   public void addRaftPeers(Collection<RaftPeer> peers) {
+    note(peers);
     wrapped.addRaftPeers(peers.stream().map(this::named).toList());
+  }
+
+  private synchronized void note(Collection<RaftPeer> peers) {
+    boolean wasAlone = others.isEmpty();
+    peers.forEach(peer -> others.add(peer.getId()));
+    others.remove(server.getId());
+    if (wasAlone) {
+      switchToTls();
+    }
+  }
+
+  /**
+   * Switches to TLS if that has become due. A server without peers saves the time and the memory.
+   *
+   * @return the peers whose connections must be replaced
+   */
+  synchronized Set<RaftPeerId> switchToTls() {
+    if (secure || others.isEmpty() || !transport.tls().connectsWithTls()) {
+      return Set.of();
+    }
+    connectWithTls.run();
+    secure = true;
+    return Set.copyOf(others);
   }
 
   private RaftPeer named(RaftPeer peer) {

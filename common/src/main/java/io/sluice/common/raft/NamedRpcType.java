@@ -62,7 +62,7 @@ public final class NamedRpcType implements RpcType {
     @Override
     public GrpcServices newRaftServerRpc(RaftServer server) {
       RaftTls ends = new RaftTls(transport.tls());
-      GrpcServicesImpl services =
+      GrpcServicesImpl.Builder services =
           GrpcServicesImpl.newBuilder()
               .setServer(server)
               .setCustomizer(
@@ -71,10 +71,13 @@ public final class NamedRpcType implements RpcType {
                           .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
                           .keepAliveTimeout(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
                           .intercept(new DurableReplies(server, transport))
-                          .intercept(new RequestCheck(server)))
-              .setServerSslContextForClient(ends.connecting())
-              .build();
-      return new NamedRpc(services, server, transport);
+                          .intercept(new RequestCheck(server)));
+      // Ratis reads the builder again for each new connection.
+      return new NamedRpc(
+          services.build(),
+          server,
+          transport,
+          () -> services.setServerSslContextForClient(ends.connecting()));
     }
 
     @Override

@@ -24,13 +24,8 @@ final class RaftTls implements GrpcServices.Customizer {
     this.tls = tls;
   }
 
-  /**
-   * For connections made here; null for plain ones. Follows the certificates as they are renewed.
-   */
+  /** For connections made here. Follows the certificates as they are renewed. */
   SslContext connecting() {
-    if (!tls.connectsWithTls()) {
-      return null;
-    }
     try {
       SslContextBuilder builder =
           SslContextBuilder.forClient().keyManager(tls.keys()).trustManager(tls.trust());

@@ -149,8 +149,12 @@ public final class RaftTransport implements AutoCloseable {
     }
   }
 
-  /** Replaces the connections to peers that do not answer. Call it regularly; it does not block. */
+  /**
+   * Replaces the connections to peers that do not answer, and plain ones once the cluster has a
+   * secret. Call it regularly; it does not block.
+   */
   public void replaceSilentConnections(RaftServer server, long nowMs) {
+    ((NamedRpc) server.getServerRpc()).switchToTls().forEach(peer -> reconnect(server, peer));
     Map<RaftPeerId, Long> silenceMs = followerSilenceMs(server);
     unansweredSinceMs.forEach(
         (peer, sinceMs) -> {
@@ -164,16 +168,17 @@ public final class RaftTransport implements AutoCloseable {
           if (ms >= SILENT_MS_MAX
               && nowMs - replacedAtMs.getOrDefault(peer, nowMs - ms) >= SILENT_MS_MAX) {
             replacedAtMs.put(peer, nowMs);
-            LOG.debug("Connecting to {} again", peer);
-            // Ratis waits for seconds until the old connection has closed.
-            Lane.serial("raft-reconnect")
-                .execute(
-                    () ->
-                        server
-                            .getServerRpc()
-                            .handleException(peer, new IOException("no answer"), true));
+            reconnect(server, peer);
           }
         });
+  }
+
+  private static void reconnect(RaftServer server, RaftPeerId peer) {
+    LOG.debug("Connecting to {} again", peer);
+    // Ratis waits for seconds until the old connection has closed.
+    Lane.serial("raft-reconnect")
+        .execute(
+            () -> server.getServerRpc().handleException(peer, new IOException("no answer"), true));
   }
 
   /** Returns for each follower the time since its last answer in any group. */

@@ -7,9 +7,11 @@ import java.nio.channels.ClosedChannelException;
 import java.security.GeneralSecurityException;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
 /** Why a handshake failed, in words for operators of either end. */
@@ -73,6 +75,18 @@ public final class TlsFailure {
     }
     String message = last.getMessage();
     return message == null ? last.getClass().getSimpleName() : message;
+  }
+
+  /**
+   * Returns whether a handshake has failed because one end did not accept the other's certificate.
+   */
+  public static boolean isRefusal(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .anyMatch(
+            cause ->
+                cause instanceof CertificateRefusedException
+                    || (cause instanceof SSLException
+                        && String.valueOf(cause.getMessage()).contains("certificate_unknown")));
   }
 
   private static Optional<String> known(Throwable cause) {

@@ -156,6 +156,11 @@ public final class TlsIdentity {
     return current;
   }
 
+  /** Returns the key as last read; null if there is none. */
+  OwnKey ownKey() {
+    return current.own();
+  }
+
   /**
    * For calling others, whose certificates must name the host that is called. Of the stores as last
    * read: a new one after each reload, so that no old session is resumed. Slow when first called.

@@ -91,8 +91,8 @@ class MetricsAccessTest {
   }
 
   @Test
-  void aMissingFileIsNamed() {
-    assertThatThrownBy(() -> MetricsAccess.of(settings("absent")))
-        .hasMessageContainingAll("metrics_token_file", "absent");
+  void aMissingFileAdmitsNoOtherHost() throws Exception {
+    MetricsAccess access = MetricsAccess.of(settings("absent"), _ -> false);
+    assertThat(access.admits(InetAddress.getLoopbackAddress(), "Bearer null")).isFalse();
   }
 }

@@ -3,6 +3,7 @@ package io.sluice.common.net;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.common.credential.ClusterSecret;
 import io.sluice.common.rpc.ConfigNodeService;
 import io.sluice.common.rpc.Endpoint;
 import io.sluice.common.rpc.Status;
@@ -15,6 +16,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.thrift.TException;
 import org.apache.thrift.transport.TTransportException;
@@ -98,7 +100,7 @@ class NodeTlsTest {
   void whoTakesTlsOnlyTellsAPlainClient() throws Exception {
     try (InternalServer serving = server(tls(NodeTls.Use.REQUIRED, own))) {
       assertThatThrownBy(() -> call(serving, NodeTls.OFF, "x".repeat(CALL_BYTES)))
-          .hasMessage("this node takes TLS connections only (enable_internal_ssl)");
+          .hasMessage(NodeTls.PLAIN_REFUSED);
     }
   }
 
@@ -116,6 +118,35 @@ class NodeTlsTest {
               () -> call(serving, tls(NodeTls.Use.REQUIRED, authority.issue("old", -9, 3)), "x"))
           .hasMessageStartingWith("the other end refused with the alert certificate_")
           .satisfies(NodeTlsTest::wasNotSent);
+    }
+  }
+
+  private static NodeTls tls(NodeTls.Use use, Path keys, ClusterSecret secret) throws Exception {
+    return new NodeTls(
+        use,
+        use == NodeTls.Use.OFF ? null : identity(keys),
+        TestSecrets.at(folder, secret, SecretStage.REQUIRED));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"OFF, OPTIONAL", "OPTIONAL, OFF", "OPTIONAL, REQUIRED", "REQUIRED, OPTIONAL"})
+  void withASecretOneStepLiesBetweenNoCertificatesAndRequiredOnes(
+      NodeTls.Use server, NodeTls.Use client) throws Exception {
+    ClusterSecret secret = ClusterSecret.random();
+    try (InternalServer serving = server(tls(server, own, secret))) {
+      assertThat(call(serving, tls(client, own, secret), "x")).isEqualTo("x");
+    }
+  }
+
+  @Test
+  void neitherTheSecretNorACertificateIsEnoughWhereBothAreRequired() throws Exception {
+    ClusterSecret secret = ClusterSecret.random();
+    try (InternalServer serving = server(tls(NodeTls.Use.REQUIRED, own, secret))) {
+      for (NodeTls client :
+          List.of(tls(NodeTls.Use.OFF, own, secret), tls(NodeTls.Use.REQUIRED, own))) {
+        assertThatThrownBy(() -> call(serving, client, "x"))
+            .hasMessageStartingWith("the other end refused");
+      }
     }
   }
 

@@ -116,7 +116,7 @@ public final class FeatureLevelTracker implements AutoCloseable {
    *
    * @param level the level in the request, or {@link FeatureLevels#UNKNOWN}
    */
-  public void registered(int node, long processId, int level) {
+  void registered(int node, long processId, int level) {
     if (level != FeatureLevels.UNKNOWN) {
       note(node, new Report(level, processId));
     } else if (isTooOld(node) || levelOf(node) > FeatureLevels.OF_0_2_0) {

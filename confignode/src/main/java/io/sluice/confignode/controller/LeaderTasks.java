@@ -8,6 +8,8 @@ import io.sluice.common.feature.Feature;
 import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.pipe.FindingConverter;
+import io.sluice.common.problem.Finding;
+import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.rpc.HeartbeatReq;
 import io.sluice.common.rpc.SetConfigurationReq;
 import io.sluice.common.rpc.Status;
@@ -31,6 +33,7 @@ import io.sluice.confignode.raft.NotLeadingException;
 import io.sluice.confignode.raft.UnknownOutcomeException;
 import io.sluice.confignode.senders.SenderMonitor;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -116,6 +119,7 @@ public final class LeaderTasks implements AutoCloseable {
   private final CatalogBroadcast broadcast;
   private final LeaderContext context;
   private final FeatureLevelTracker featureLevels;
+  private final SecretRollout secret;
   private final RegionKeeper regions;
   private final PendingDropRegions pendingDrops;
   private final DatabaseDeletion deletion;
@@ -173,6 +177,7 @@ public final class LeaderTasks implements AutoCloseable {
     this.featureLevels =
         new FeatureLevelTracker(
             group::image, self, decider::submit, context.tasks(), options.tls(), PROBE_MS_MAX);
+    this.secret = new SecretRollout(group::image, options.tls(), PROBE_MS_MAX);
     this.continuousQueries =
         new ContinuousQueryRuns(
             group::image, calls, health, this::decide, registry, clock, wallClock);
@@ -236,7 +241,7 @@ public final class LeaderTasks implements AutoCloseable {
             self,
             health,
             balancer,
-            () -> Stream.concat(backups.findings().stream(), continuousQueries.findings().stream()),
+            this::findings,
             senders,
             new ProblemMonitor(
                 group::image,
@@ -247,6 +252,17 @@ public final class LeaderTasks implements AutoCloseable {
                 wallClock),
             clock,
             wallClock);
+  }
+
+  private Stream<Finding> findings() {
+    List<Finding> all = new ArrayList<>(backups.findings());
+    all.addAll(continuousQueries.findings());
+    context
+        .tasks()
+        .reason(SecretRollout.TASK)
+        .map(reason -> "the internal ports need no secret yet: " + reason)
+        .ifPresent(text -> all.add(new Finding(ProblemCode.OPEN_PORTS, text)));
+    return all.stream();
   }
 
   /** Tells a DataNode what only the leader knows, for the heartbeats of its pipes. */
@@ -280,6 +296,9 @@ public final class LeaderTasks implements AutoCloseable {
   private void tick() {
     featureLevels.probeConfigNodes();
     featureLevels.raise();
+    if (secret.isDue()) {
+      context.tasks().start(SecretRollout.TASK, secret::step);
+    }
     context.tasks().start("The record of the Unknown DataNodes", this::recordSilence);
     regions.tick(region -> true);
     regions.tickStale();
@@ -509,6 +528,16 @@ public final class LeaderTasks implements AutoCloseable {
     return true;
   }
 
+  /**
+   * Notes that a node has registered.
+   *
+   * @param level the feature level in its request
+   */
+  public void processRegistered(int node, long processId, int level) {
+    featureLevels.registered(node, processId, level);
+    secret.registered(node);
+  }
+
   /** A DataNode registered: its first answer is wanted soon. */
   public void nodeRegistered(int node) {
     heartbeats.expect(node);
@@ -554,5 +583,6 @@ public final class LeaderTasks implements AutoCloseable {
     calls.close();
     duplicateNodeCheck.close();
     featureLevels.close();
+    secret.close();
   }
 }

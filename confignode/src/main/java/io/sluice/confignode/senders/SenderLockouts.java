@@ -24,8 +24,7 @@ public final class SenderLockouts {
    * @param settings including those of SET CONFIGURATION
    */
   public static List<String> of(Settings settings, ClusterImage image) {
-    boolean forEdges =
-        image.users().joins().authority().filter(own -> !own.hosts().isEmpty()).isPresent();
+    boolean forEdges = image.users().joins().hasAuthorityForEdges();
     List<Sender> affected =
         image.senders().values().stream()
             .filter(sender -> isAdmittedByDefault(sender) && !hasEnded(sender, image))

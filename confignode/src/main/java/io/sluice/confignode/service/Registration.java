@@ -62,7 +62,7 @@ final class Registration {
         find(decided, MetadataRecord.ConfigNodeSet.class)
             .map(set -> set.node().id())
             .orElse(req.getLocation().getId());
-    leader.featureLevels().registered(id, req.getProcessId(), req.getFeatureLevel());
+    leader.processRegistered(id, req.getProcessId(), req.getFeatureLevel());
     return new RegisterConfigNodeResp(new Status(StatusCode.SUCCESS, ""))
         .setClusterId(ImageConverter.clusterId(decided.image()))
         .setNodeId(id)
@@ -103,7 +103,7 @@ final class Registration {
         find(decided, MetadataRecord.DataNodeSet.class)
             .map(set -> set.node().id())
             .orElse(req.getLocation().getId());
-    leader.featureLevels().registered(id, req.getProcessId(), req.getFeatureLevel());
+    leader.processRegistered(id, req.getProcessId(), req.getFeatureLevel());
     FeatureLevelInfo features = leader.features().toWire();
     leader.nodeRegistered(id);
     ClusterImage image = group.image();

@@ -1,13 +1,18 @@
 package io.sluice.datanode;
 
 import io.sluice.common.config.Parameters;
+import io.sluice.common.net.NodeSecret;
+import io.sluice.common.net.SecretStage;
 import io.sluice.common.node.NodeConfiguration;
 import io.sluice.common.node.NodeFault;
 import io.sluice.common.node.SeenConfigNodes;
+import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.ConfigNodeLocation;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.thread.Backoff;
 import io.sluice.common.thread.Lane;
+import io.sluice.common.time.MonotonicClock;
+import io.sluice.datanode.access.RootPassword;
 import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.catalog.CatalogFreshness;
 import io.sluice.datanode.membership.ClusterMembership;
@@ -23,6 +28,8 @@ import org.slf4j.LoggerFactory;
 final class ClusterServices {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterServices.class);
   private static final long RETRY_PAUSE_MS = 1_000;
+  private static final long SECRET_WAIT_MS = 10_000;
+  private static final long POLL_MS = 20;
 
   /** Distinguishes this process from earlier ones of the same node. */
   final long processId = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
@@ -32,6 +39,7 @@ final class ClusterServices {
   final IdentityWatch identity;
   final CatalogCache catalog;
   final CatalogFreshness freshness;
+  final RootPassword rootPassword;
 
   /** Blocks until a ConfigNode has accepted this node. */
   ClusterServices(NodeEnvironment node, NodeFault fault, Resources resources)
@@ -87,6 +95,19 @@ final class ClusterServices {
             node.clock);
     Lane refresher = resources.addLane("catalog-refresh");
     freshness = new CatalogFreshness(catalog::probe, refresher, node.clock);
+    rootPassword = new RootPassword(catalog, node.tls.secret());
+  }
+
+  /**
+   * Waits briefly until a node that is a whole cluster has its secret, so that its first client
+   * after an upgrade already meets the new defaults.
+   */
+  void awaitOwnSecret(NodeSecret secret, MonotonicClock clock) throws InterruptedException {
+    Catalog current = catalog.catalog();
+    if (current.getDataNodesSize() == 1 && current.getConfigNodesSize() == 1) {
+      Backoff.within(clock, SECRET_WAIT_MS, POLL_MS)
+          .await(() -> secret.stage() == SecretStage.REQUIRED);
+    }
   }
 
   /** Blocks until the catalog has every change that was acknowledged before this call. */

@@ -24,7 +24,6 @@ import io.sluice.common.thread.Lane;
 import io.sluice.common.time.WallClock;
 import io.sluice.common.tls.CertificateWatch;
 import io.sluice.datanode.access.CatalogUsers;
-import io.sluice.datanode.access.DefaultRootPassword;
 import io.sluice.datanode.access.SendingUsers;
 import io.sluice.datanode.access.Users;
 import io.sluice.datanode.authority.EdgeHosts;
@@ -91,6 +90,7 @@ public final class DataNode implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DataNode.class);
   private static final int ELECTIONS_AT_ONCE = 8;
   private static final long READINGS_MS = 1_000;
+  private static final long LOGIN_FILES_MS = 1_000;
   private static final long WATCH_SCOPES_MS = 5_000;
 
   private final NodeProblems problems = new NodeProblems();
@@ -117,7 +117,7 @@ public final class DataNode implements AutoCloseable {
   /**
    * Starts a DataNode; returns when it serves clients.
    *
-   * @param others certificates for connections to other nodes; closed with this node
+   * @param others certificates for connections to other nodes
    */
   static DataNode start(
       Settings settings,
@@ -144,9 +144,13 @@ public final class DataNode implements AutoCloseable {
     Users users =
         new Users(
             new CatalogUsers(
-                cluster.catalog, () -> node.reconfiguration.running().get(Parameters.SYNC_CLOSED)),
+                cluster.catalog,
+                cluster.rootPassword,
+                () -> node.reconfiguration.running().get(Parameters.SYNC_CLOSED)),
             node.clock);
-    SendingUsers senders = new SendingUsers(users, cluster.catalog, node.reconfiguration::running);
+    SendingUsers senders =
+        new SendingUsers(
+            users, cluster.catalog, cluster.rootPassword, node.reconfiguration::running);
     RestartWatch restarts =
         resources.add(
             new RestartWatch(
@@ -167,12 +171,16 @@ public final class DataNode implements AutoCloseable {
           }
         });
     QueryMemory memory = new QueryMemory(node.options.queries());
-    var checks = new NodeChecks(node, cluster.catalog, regions, pipes, problems);
+    var checks = new NodeChecks(node, cluster, regions, pipes, problems);
     serveNodes(pipes, tasks, checks, resources.add(engine.continuousRuns(memory, node.clock)));
     // DELETE DATABASE took this node for stopped until its internal port opened (ADR 37).
     cluster.awaitCurrentCatalog();
+    cluster.awaitOwnSecret(node.tls.secret(), node.clock);
     provision(engine.statements());
     replaceDefaultPassword(engine.statements());
+    var login = new LocalLogin(node.settings, cluster.rootPassword::generated);
+    login.update();
+    node.checks.repeat(LOGIN_FILES_MS, LOGIN_FILES_MS, login::update);
     acceptManagement(engine, pipes, tasks);
     Sessions sessions =
         engine.sessions(
@@ -227,7 +235,7 @@ public final class DataNode implements AutoCloseable {
   /** Runs before any port opens for clients. A password that somebody has chosen stays. */
   private void replaceDefaultPassword(StatementExecutor statements) throws IOException {
     String password = System.getenv().getOrDefault("SLUICE_ROOT_PASSWORD", "");
-    if (!password.isEmpty() && new DefaultRootPassword(cluster.catalog).inUse()) {
+    if (cluster.rootPassword.isReplacedBy(password)) {
       try {
         statements.execute(
             "",
@@ -420,7 +428,9 @@ public final class DataNode implements AutoCloseable {
       throws IOException {
     ManagedCertificates managed = node.certificates.managed();
     Endpoint client = node.options.membership(cluster.processId).client();
-    var own = new OwnCluster(statements, cluster.configNode, cluster.catalog, pipes);
+    var own =
+        new OwnCluster(
+            statements, cluster.configNode, cluster.catalog, cluster.rootPassword, pipes);
     boolean needsTls = node.settings.get(ClientTlsParameters.REMOTE_LOGINS_NEED_TLS);
     var forClients =
         new ClientAuthority(own, () -> needsTls && node.certificates.operators().isEmpty());

@@ -13,6 +13,8 @@ import io.sluice.common.status.StatusException;
 import io.sluice.datanode.provision.Provisioning;
 import io.sluice.datanode.provision.ProvisioningException;
 import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** Starts a DataNode with the process's settings. */
 public final class DataNodeRole implements NodeRole {
@@ -40,9 +42,19 @@ public final class DataNodeRole implements NodeRole {
   }
 
   @Override
-  public AutoCloseable start(Settings settings, Reconfiguration reconfiguration, NodeFault fault)
+  public List<String> lockouts(Settings settings) throws IOException {
+    return Stream.concat(
+            PlainLogins.lockouts(settings).stream(), MqttStartup.lockouts(settings).stream())
+        .toList();
+  }
+
+  @Override
+  public AutoCloseable start(
+      Settings settings,
+      ClusterCertificates certificates,
+      Reconfiguration reconfiguration,
+      NodeFault fault)
       throws NodeStartException {
-    ClusterCertificates certificates = ClusterCertificates.open(settings, reconfiguration);
     try {
       return DataNode.start(settings, certificates, reconfiguration, fault);
     } catch (IOException | StatusException | ProvisioningException e) {

@@ -8,7 +8,6 @@ import io.sluice.common.node.LastBackup;
 import io.sluice.common.node.NodeProblems;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
-import io.sluice.datanode.access.DefaultRootPassword;
 import io.sluice.datanode.http.HttpOptions;
 import io.sluice.datanode.http.HttpServer;
 import io.sluice.datanode.http.OpenApi;
@@ -55,7 +54,7 @@ final class HttpService {
     }
     CookieLogins logins = new CookieLogins(sessions, node.clock);
     MetricHistory history = sampler.start(resources);
-    UserAccess access = new UserAccess(new DefaultRootPassword(cluster.catalog)::inUse);
+    UserAccess access = new UserAccess(cluster.rootPassword::isWellKnown);
     NodeStatus status =
         new NodeStatus(
             cluster.nodeId(),

@@ -18,7 +18,7 @@ import io.sluice.common.thread.Lane;
 import io.sluice.common.time.ImplausibleTimes;
 import io.sluice.common.time.WallClock;
 import io.sluice.common.tls.CertificateWatch;
-import io.sluice.datanode.access.DefaultRootPassword;
+import io.sluice.datanode.access.RootPassword;
 import io.sluice.datanode.authority.EdgeHosts;
 import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.pipe.PipeService;
@@ -52,7 +52,7 @@ final class NodeChecks {
   private final NodeProblems problems;
   private final Forecasts forecasts;
   private final LossWatch losses;
-  private final DefaultRootPassword rootPassword;
+  private final RootPassword rootPassword;
   private final LastBackup lastBackup;
   private final long startedAtMs;
   private volatile long scheduleAgreedAtMs;
@@ -60,12 +60,12 @@ final class NodeChecks {
 
   NodeChecks(
       NodeEnvironment node,
-      CatalogCache catalog,
+      ClusterServices cluster,
       RegionServices regions,
       PipeService pipes,
       NodeProblems problems) {
     this.node = node;
-    this.catalog = catalog;
+    this.catalog = cluster.catalog;
     this.regions = regions;
     this.pipes = pipes;
     this.problems = problems;
@@ -73,7 +73,7 @@ final class NodeChecks {
         new LossWatch(
             node.settings.folder(Parameters.DN_SYSTEM_DIR).resolve("reported-losses"),
             node.settings.precision());
-    this.rootPassword = new DefaultRootPassword(catalog);
+    this.rootPassword = cluster.rootPassword;
     this.lastBackup = new LastBackup(node.settings);
     this.startedAtMs = node.clock.nowMs();
     this.heartbeatAtMs = startedAtMs;
@@ -184,7 +184,8 @@ final class NodeChecks {
         ProblemCode.DEFAULT_PASSWORD,
         () ->
             when(
-                !isClosedEdge() && rootPassword.inUse(), "the user root has the default password"));
+                !isClosedEdge() && rootPassword.isWellKnown(),
+                "the user root has the default password"));
     checks.put(
         ProblemCode.NO_CONFIG_NODE,
         () ->

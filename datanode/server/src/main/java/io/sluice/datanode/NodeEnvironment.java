@@ -49,7 +49,7 @@ final class NodeEnvironment {
       throws IOException {
     this.settings = settings;
     this.reconfiguration = reconfiguration;
-    this.clusterCertificates = resources.add(clusterCertificates);
+    this.clusterCertificates = clusterCertificates;
     tls = clusterCertificates.tls();
     options = new NodeOptions(settings);
     options.checkPorts(PortCheck::requireFree);

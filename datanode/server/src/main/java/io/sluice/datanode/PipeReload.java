@@ -23,7 +23,6 @@ record PipeReload(PipeService pipes, NodeCertificates certificates)
       throw new Reconfiguration.SettingsRefusedException(e.getMessage());
     }
     if (!dryRun) {
-
       pipes.reload(rules, fresh.get(Parameters.SYNC_RETRIES_MAX));
       pipes.backlog().limit(NodeOptions.backlog(fresh));
     }

@@ -70,6 +70,7 @@ final class PlainLogins {
   static List<String> lockouts(Settings settings) {
     boolean reachable =
         !isLoopback(settings.get(Parameters.DN_RPC_ADDRESS))
+            || !settings.get(Parameters.PROXY_PROTOCOL_ADDRESSES).isBlank()
             || (settings.get(MqttParameters.ENABLED)
                 && !isLoopback(settings.get(MqttParameters.HOST)));
     boolean undecided = settings.get(ClientTlsParameters.PLAIN_LOGIN_NETWORKS).isBlank();

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.Patience;
 import io.sluice.common.config.Settings;
+import io.sluice.common.credential.ClusterSecret;
 import io.sluice.common.net.FreePorts;
 import io.sluice.common.net.InternalServer;
-import io.sluice.common.net.NodeTls;
+import io.sluice.common.net.TestSecrets;
+import io.sluice.common.node.ClusterCertificates;
 import io.sluice.common.node.Reconfiguration;
 import io.sluice.common.rpc.CatalogResp;
 import io.sluice.common.rpc.ConfigNodeService;
@@ -14,6 +16,7 @@ import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.datanode.membership.FakeConfigNode;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.FutureTask;
@@ -26,6 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("cluster")
 @Tag("essential")
 class DataNodeStartTest {
+  private static final ClusterSecret SECRET = ClusterSecret.random();
+
   @TempDir Path folder;
 
   /** Accepts registrations, but rejects catalog requests while {@code withholds} is set. */
@@ -56,15 +61,17 @@ class DataNodeStartTest {
             "confignode",
             "127.0.0.1",
             0,
-            NodeTls.OFF,
+            TestSecrets.member(SECRET.text()),
             new ConfigNodeService.Processor<>(configNode))) {
       server.start();
       Settings settings = settings(server.port());
+      var files = new Reconfiguration(() -> settings, settings);
+      var certificates =
+          ClusterCertificates.open(
+              files, List.of("datanode"), Map.of("SLUICE_CLUSTER_SECRET", SECRET.text()));
       var start =
           new FutureTask<>(
-              () ->
-                  new DataNodeRole()
-                      .start(settings, new Reconfiguration(() -> settings, settings), why -> {}));
+              () -> new DataNodeRole().start(settings, certificates, files, why -> {}));
       new Thread(start).start();
 
       Patience.await().until(() -> start.isDone() || configNode.rejections.get() >= 3);

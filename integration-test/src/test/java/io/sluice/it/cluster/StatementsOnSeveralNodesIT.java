@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.net.InternalClients;
-import io.sluice.common.net.NodeTls;
+import io.sluice.common.net.TestSecrets;
 import io.sluice.common.rpc.CatalogResp;
 import io.sluice.common.rpc.ConfigNodeService;
 import io.sluice.common.rpc.DatabaseInfo;
@@ -94,7 +94,10 @@ class StatementsOnSeveralNodesIT {
     try (Sql sql = Sql.at(cluster.dataNodes().get(0));
         var clients =
             new InternalClients<>(
-                new ConfigNodeService.Client.Factory(), NodeTls.OFF, 60_000, 60_000)) {
+                new ConfigNodeService.Client.Factory(),
+                TestSecrets.member(System.getenv("SLUICE_CLUSTER_SECRET")),
+                60_000,
+                60_000)) {
       LocalNode deposed = Members.leader(cluster, sql);
       Endpoint address = new Endpoint("127.0.0.1", deposed.port("cn_internal_port"));
       CatalogResp answer =

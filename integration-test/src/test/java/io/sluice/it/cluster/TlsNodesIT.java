@@ -13,7 +13,6 @@ import io.sluice.it.WrittenRows;
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
 import java.io.IOException;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class TlsNodesIT {
   private static final Duration LONG = Duration.ofMinutes(3);
   private static final String SWITCH = "enable_internal_ssl";
-  private static final String REFUSED = "this node takes TLS connections only";
 
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 
@@ -97,7 +95,7 @@ class TlsNodesIT {
     }
     try (WrittenRows rows = WrittenRows.start("root.t", cluster.dataNodes())) {
       awaitRow(rows);
-      for (String state : List.of("optional", "preferred", "true")) {
+      for (String state : List.of("optional", "true")) {
         for (LocalNode node : cluster.nodes()) {
           node.stop();
           node.set(SWITCH, state);
@@ -113,29 +111,8 @@ class TlsNodesIT {
         }
       }
     }
-    assertNoPlainConnectionIsTaken(cluster);
-  }
-
-  private static void assertNoPlainConnectionIsTaken(LocalCluster cluster) throws IOException {
-    byte[] http2 = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes();
-    byte[] thrift = {
-      0, 0, 0, 17, (byte) 0x80, 1, 0, 1, 0, 0, 0, 4, 'l', 'e', 'a', 'd', 0, 0, 0, 0, 0
-    };
-    for (LocalNode node : cluster.configNodes()) {
-      assertThat(said(node, "cn_internal_port", thrift)).contains(REFUSED);
-      assertThat(said(node, "cn_consensus_port", http2)).contains(REFUSED);
-    }
-    for (LocalNode node : cluster.dataNodes()) {
-      assertThat(said(node, "dn_internal_port", thrift)).contains(REFUSED);
-      assertThat(said(node, "dn_data_region_consensus_port", http2)).contains(REFUSED);
-    }
-  }
-
-  private static String said(LocalNode node, String port, byte[] opening) throws IOException {
-    try (Socket socket = new Socket(node.place().address(), node.port(port))) {
-      socket.getOutputStream().write(opening);
-      socket.shutdownOutput();
-      return new String(socket.getInputStream().readAllBytes());
+    for (LocalNode node : cluster.nodes()) {
+      InternalPorts.assertClosed(node);
     }
   }
 

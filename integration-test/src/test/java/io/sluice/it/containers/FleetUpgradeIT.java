@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.containers.Network;
 
-/** Upgrades a joined edge of 0.5.0 and its cloud from an apt repository while a PLC counts. */
+/** Upgrades a joined edge of 0.6.0 and its cloud from an apt repository while a PLC counts. */
 @NeedsEngine
 @Tag("fleet")
 class FleetUpgradeIT {
@@ -53,12 +53,20 @@ class FleetUpgradeIT {
       cloud.follow("operate/repository.md", "apt update && sudo apt install", Map.of());
       AptRepository.runDailyUpgrade(edge);
       assertThat(query("SHOW VERSION")).contains(version);
-      assertThat(edge.run("sluice --version")).contains("0.5.0");
+      assertThat(edge.run("sluice --version")).contains("0.6.0");
 
       repository.publish("stable", version);
-      assertThat(AptRepository.runDailyUpgrade(edge)).contains("All upgrades installed");
+      assertThat(AptRepository.runDailyUpgrade(edge))
+          .contains("All upgrades installed", "0.6.0 remains active");
+      cloud.awaitOutput(
+          cli("SHOW PROBLEMS") + " | grep UPGRADE_REFUSED || true", "SLUICE_ROOT_PASSWORD=root");
+      assertThat(edge.run(writeAs("root", "root"))).contains("successfully");
+      edge.run("echo SLUICE_GENERATE_ROOT_PASSWORD=true >>/etc/sluice/box.env; sluice activate");
+      assertThat(edge.run(writeAs("root", "root"))).contains("801");
+      assertThat(edge.run(writeAs("sensors", "sensor-password"))).contains("successfully");
+      assertThat(edge.run("sluice cli -e 'SHOW VERSION'")).contains(version);
       cloud.awaitOutput(cli("SHOW SENDERS"), version);
-      assertThat(edge.run("dpkg-query -W 'sluice*'")).hasLineCount(4).doesNotContain("0.5.0");
+      assertThat(edge.run("dpkg-query -W 'sluice*'")).hasLineCount(4).doesNotContain("0.6.0");
 
       long before = receivedBytes();
       repository.releaseNext();
@@ -106,7 +114,7 @@ class FleetUpgradeIT {
         Machine.boot(
             container ->
                 container.withNetworkMode(null).withNetwork(network).withNetworkAliases("cloud"));
-    cloud.installRelease050();
+    cloud.installRelease(Build.PREVIOUS_RELEASE);
     cloud.copy(ExternalProgram.WEED.path(), "/root");
     cloud.run(
         """
@@ -126,14 +134,14 @@ class FleetUpgradeIT {
 
   private Machine startEdge() throws Exception {
     edge = Machine.boot(container -> container.withNetworkMode("container:" + site.id()));
-    edge.installRelease050();
+    edge.installRelease(Build.PREVIOUS_RELEASE);
     String token =
         cloud.run(cli("CREATE JOIN TOKEN") + " | grep -o 'sluice1[.0-9a-f]*' | tail -n 1");
     edge.run(
         """
         printf '[plc]\\n%%s\\nnodes = Objects/**\\npath = root.plant\\n' '%s' >/etc/sluice/opcua.conf
         echo '# edited' >>/etc/sluice/iotdb-common.properties
-        sluice join cloud:6667 %s --name site1
+        SLUICE_SENSOR_PASSWORD=sensor-password sluice join cloud:6667 %s --name site1
         """
             .formatted(site.run("head -n 2 access"), token));
     cloud.awaitOutput(cli(COUNTER), "Total line number = 1");
@@ -179,6 +187,11 @@ class FleetUpgradeIT {
 
   private String query(String sql) throws Exception {
     return cloud.run(cli(sql));
+  }
+
+  private static String writeAs(String user, String password) {
+    return "SLUICE_PASSWORD=%s sluice cli -u %s -e 'INSERT INTO root.line.oven(time, t) VALUES (1, 2)' 2>&1 || true"
+        .formatted(password, user);
   }
 
   private static String cli(String sql) {

@@ -31,6 +31,13 @@ class InstallationIT {
           """);
       assertThat(machine.run("ps -o user= -C java")).isEqualTo("sluice");
       assertThat(machine.run("cat /var/log/sluice/standalone/node.log")).contains("ready");
+      assertThat(machine.run(asNobody("sluice cli -p 6700 -e 'SHOW VERSION'"))).contains("801");
+      assertThat(
+              machine.run(
+                  asNobody(
+                      "find /var/lib/sluice /var/log/sluice /etc/sluice -type f -readable 2>/dev/null")))
+          .isEmpty();
+      assertThat(machine.run("sluice password; sluice secret")).matches("\\w{24}\n\\w{48}");
       String before = machine.run("sluice status");
 
       NextRelease.write(next);
@@ -55,8 +62,13 @@ class InstallationIT {
     }
   }
 
+  private static String asNobody(String command) {
+    return "cd /; (setpriv --reuid 65534 --regid 65534 --clear-groups %s) 2>&1 || true"
+        .formatted(command);
+  }
+
   @Test
-  void theEngineShowsTheLogOfANode() {
+  void theEngineShowsTheLogOfANodeWhoseShellFindsTheGeneratedPassword() throws Exception {
     try (GenericContainer<?> node = Machine.container(TestImage.name())) {
       node.start();
 
@@ -64,6 +76,15 @@ class InstallationIT {
           .atMost(Duration.ofMinutes(2))
           .untilAsserted(
               () -> assertThat(node.getLogs()).containsPattern("INFO .* standalone ready"));
+
+      assertThat(node.execInContainer("sluice", "cli", "-e", "SHOW VERSION").getExitCode())
+          .isZero();
+      assertThat(
+              node.execInContainer("sluice", "cli", "-pw", "root", "-e", "SHOW VERSION")
+                  .getStderr())
+          .contains("801");
+      assertThat(node.execInContainer("entrypoint.sh", "password").getStdout())
+          .matches("\\w{24}\n");
     }
   }
 

@@ -131,20 +131,26 @@ final class Machine implements AutoCloseable {
         MountableFile.forHostPath(file), directory + "/" + file.getFileName());
   }
 
-  /** Installs version 0.5.0 with both additions. */
-  void installRelease050() throws IOException, InterruptedException {
+  /** Installs the release of a commit with both additions. */
+  void installRelease(String commit) throws IOException, InterruptedException {
     Path packages = Files.createTempDirectory("sluice-packages");
-    Programs.run(Build.root() + "/.ci/released-packages", RELEASE_050, packages.toString());
+    Programs.run(Build.root() + "/.ci/released-packages", commit, packages.toString());
     copyPackages(packages, "/root/old");
     Programs.run("rm", "-r", packages.toString());
+    run("apt-get install -y ./old/*.deb");
+  }
+
+  /** Installs version 0.5.0, and keeps root/root on purpose so that it can be upgraded. */
+  void installRelease050() throws IOException, InterruptedException {
     // Its unit signals the node's process, which fails if that has not yet changed its user.
     run(
         """
         if [ -d /run/systemd/system ]; then
           printf '[Service]\\nType=exec\\n' | install -D -m 644 /dev/stdin /run/systemd/system/sluice.service.d/exec.conf
         fi
-        apt-get install -y ./old/*.deb
         """);
+    installRelease(RELEASE_050);
+    run("echo SLUICE_ROOT_PASSWORD=root >/etc/sluice/box.env");
   }
 
   /** Runs the code block of a page of the manual that contains a text. */

@@ -10,6 +10,7 @@ import com.github.dockerjava.api.model.HealthCheck;
 import com.github.dockerjava.api.model.Volume;
 import io.sluice.it.Meters;
 import io.sluice.it.Sql;
+import io.sluice.tools.local.LocalSecrets;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -119,7 +120,7 @@ final class SluiceNode {
   }
 
   private GenericContainer<?> newContainer() {
-    Map<String, String> environment = new HashMap<>();
+    Map<String, String> environment = new HashMap<>(LocalSecrets.ENVIRONMENT);
     Optional.ofNullable(System.getenv(JAVA_OPTIONS))
         .ifPresent(options -> environment.put(JAVA_OPTIONS, options));
     environment.put(variable("plain_login_networks"), "gateway");

@@ -168,7 +168,7 @@ class ReleaseIT {
   @Test
   void itsNodesAreSeenAndStoppedHoweverTheyWereStarted() throws Exception {
     Path script = unpacked.resolve("sluice");
-    LocalCluster cluster = CLUSTERS.startedBy(script, unpacked.resolve("conf")).start(1, 1);
+    LocalCluster cluster = CLUSTERS.startedBy("own", script, unpacked.resolve("conf")).start(1, 1);
     LocalNode dataNode = cluster.dataNodes().get(0);
     String home = dataNode.home().toString();
     try (Sql sql = Sql.at(cluster.clientPort(0))) {

@@ -69,6 +69,8 @@ class StartDryRunIT {
     "SLUICE_dn_rpc_address, 192.0.2.1, no address of this machine",
     "SLUICE_cn_internal_address, 192.0.2.1, no address of this machine",
     "SLUICE_key_store_path, missing.p12, missing.p12",
+    "SLUICE_metrics_token_file, conf/logback.xml, one token",
+    "SLUICE_CLUSTER_SECRET, short, SLUICE_CLUSTER_SECRET",
     "SLUICE_enable_internal_ssl, true, enable_internal_ssl",
     "SLUICE_dn_provisioning_script, missing.sql, missing.sql",
     "SLUICE_dn_sync_dir, conf/logback.xml/sync, not a directory",

@@ -1,7 +1,11 @@
 package io.sluice.maintenance.identity;
 
 import io.sluice.common.config.Parameters;
+import io.sluice.common.credential.ClusterSecret;
 import io.sluice.common.file.DurableFiles;
+import io.sluice.common.net.SecretFile;
+import io.sluice.common.net.SecretStage;
+import io.sluice.common.node.NodeRole;
 import io.sluice.common.node.UnfinishedCommand;
 import io.sluice.common.raft.log.LiveLog;
 import io.sluice.common.raft.log.LogRecovery;
@@ -10,6 +14,7 @@ import io.sluice.confignode.core.metadata.Identity;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.core.metadata.NodesImage;
 import io.sluice.confignode.core.metadata.Pipe;
+import io.sluice.confignode.core.metadata.User;
 import io.sluice.confignode.raft.StoredMetadata;
 import io.sluice.maintenance.home.NodeHome;
 import io.sluice.maintenance.home.StoppedNode;
@@ -93,8 +98,19 @@ public final class NewIdentity {
     DurableFiles.deleteTree(home.settings().folder(Parameters.DN_SYSTEM_DIR).resolve("collectors"));
     home.configNode().orElseThrow().changeCluster(newId, name);
     home.dataNode().orElseThrow().changeCluster(newId, name);
+    replaceSecret();
     marker.finish();
     return metadata.image();
+  }
+
+  /**
+   * The original must not admit its copy, and the two must not have the same generated password.
+   */
+  private void replaceSecret() throws IOException {
+    var content = new SecretFile.Content(ClusterSecret.random(), SecretStage.REQUIRED);
+    for (String role : NodeRole.ofProcess("standalone")) {
+      new SecretFile(home.settings().systemDirectory(role)).write(content);
+    }
   }
 
   /** The default is ignored, because it may only mean that the node's environment is not set. */
@@ -161,6 +177,13 @@ public final class NewIdentity {
   private void report(ClusterImage image, PrintStream out) {
     out.println("This node now has the cluster ID " + newId + " instead of " + oldId + ".");
     out.println("Its name is " + image.identity().orElseThrow().clusterName() + ".");
+    out.println(
+        "It has a new cluster secret. Remove SLUICE_CLUSTER_SECRET and cluster_secret_file if they"
+            + " are set, because they would bring back that of the original.");
+    if (!image.users().users().containsKey(User.ROOT)) {
+      out.println(
+          "With that secret, root has a new password. After the next start, ./sluice password prints it.");
+    }
     List<String> pipes = image.pipes().pipes().values().stream().map(Pipe::name).toList();
     if (!pipes.isEmpty()) {
       out.println("Its pipes are stopped: " + String.join(", ", pipes) + ".");

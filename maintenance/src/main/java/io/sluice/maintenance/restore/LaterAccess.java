@@ -75,7 +75,7 @@ final class LaterAccess {
     boolean receives =
         !backup.senders().isEmpty()
             || !newer.senders().isEmpty()
-            || newer.users().joins().authority().filter(own -> !own.hosts().isEmpty()).isPresent();
+            || newer.users().joins().hasAuthorityForEdges();
     KeepAccess changes = KeepAccess.between(backup, receives ? newer : backup);
     List<MetadataRecord> records = new ArrayList<>(changes.records());
     records.addAll(

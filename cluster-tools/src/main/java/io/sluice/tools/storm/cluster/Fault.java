@@ -3,6 +3,7 @@ package io.sluice.tools.storm.cluster;
 import io.sluice.cli.time.ElapsedClock;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.tools.local.LocalNode;
+import io.sluice.tools.local.LocalSecrets;
 import io.sluice.tools.storm.model.Side;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -163,7 +164,7 @@ public sealed interface Fault {
       NodeName via = deployment.topology().dataNodesOf(node.side()).get(0);
       try (StormClient client = StormClient.at(deployment.node(via).clientAddress())) {
         // Writes to the metadata log, and changes nothing that the model knows.
-        client.execute("ALTER USER root SET PASSWORD 'root'");
+        client.execute("ALTER USER root SET PASSWORD '" + LocalSecrets.ROOT_PASSWORD + "'");
         return client.rows("SHOW REGIONS").stream()
             .filter(row -> Set.of("Unknown", "ReadOnly").contains(row.get("Status")))
             .findFirst()

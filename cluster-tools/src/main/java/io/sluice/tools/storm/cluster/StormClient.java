@@ -1,5 +1,6 @@
 package io.sluice.tools.storm.cluster;
 
+import io.sluice.tools.local.LocalSecrets;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -30,7 +31,7 @@ public record StormClient(Session session) implements AutoCloseable {
             .host(dataNode.getHostString())
             .port(dataNode.getPort())
             .username("root")
-            .password("root")
+            .password(LocalSecrets.ROOT_PASSWORD)
             .fetchSize(FETCH_ROWS)
             .enableAutoFetch(false)
             .enableRedirection(false)

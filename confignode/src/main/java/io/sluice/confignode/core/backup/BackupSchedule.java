@@ -77,7 +77,9 @@ public final class BackupSchedule {
     List<Object> facts = new ArrayList<>(List.of(target));
     facts.addAll(image.revocations().keySet());
     facts.addAll(image.users().joins().tokens().keySet());
-    image.users().joins().authority().ifPresent(authority -> facts.add("authority"));
+    if (image.users().joins().hasAuthorityForEdges()) {
+      facts.add("authority");
+    }
     image.users().joins().enrolments().values().forEach(edge -> facts.add(edge.key()));
     image
         .users()

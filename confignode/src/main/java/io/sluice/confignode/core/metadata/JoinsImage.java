@@ -18,6 +18,11 @@ public record JoinsImage(
   static final JoinsImage EMPTY =
       new JoinsImage(Optional.empty(), PersistentMap.empty(), PersistentMap.empty());
 
+  /** An authority without hosts only certifies the DataNodes for their clients. */
+  public boolean hasAuthorityForEdges() {
+    return authority.filter(own -> !own.hosts().isEmpty()).isPresent();
+  }
+
   JoinsImage with(Authority changed) {
     return new JoinsImage(Optional.of(changed), tokens, enrolments);
   }

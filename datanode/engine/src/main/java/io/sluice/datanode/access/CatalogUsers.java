@@ -8,11 +8,16 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** The users in this node's catalog. */
-public record CatalogUsers(CatalogCache catalog, BooleanSupplier closedToEdges)
+public record CatalogUsers(CatalogCache catalog, RootPassword root, BooleanSupplier closedToEdges)
     implements Users.Source {
   @Override
   public Optional<UserInfo> user(String name) {
     return catalog.user(name);
+  }
+
+  @Override
+  public String initialRootPassword() {
+    return root.initial();
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.sluice.datanode.access;
 import io.sluice.common.config.Settings;
 import io.sluice.common.config.UserRequirement;
 import io.sluice.common.credential.Verifier;
+import io.sluice.common.feature.Feature;
 import io.sluice.common.path.PathPattern;
 import io.sluice.datanode.authority.EdgeHosts;
 import io.sluice.datanode.catalog.CatalogCache;
@@ -22,28 +23,31 @@ public final class SendingUsers implements SenderUsers {
   private final Users users;
   private final CatalogCache catalog;
   private final CatalogRights rights;
-  private final DefaultRootPassword defaultRootPassword;
+  private final RootPassword rootPassword;
   private final Supplier<Settings> settings;
 
   /**
    * @param settings those in use; a change also applies to connected senders
    */
-  public SendingUsers(Users users, CatalogCache catalog, Supplier<Settings> settings) {
+  public SendingUsers(
+      Users users, CatalogCache catalog, RootPassword rootPassword, Supplier<Settings> settings) {
     this.users = users;
     this.catalog = catalog;
     this.rights = new CatalogRights(catalog::catalog);
-    this.defaultRootPassword = new DefaultRootPassword(catalog);
+    this.rootPassword = rootPassword;
     this.settings = settings;
   }
 
   @Override
   public Optional<UserRequirement> requirement() {
-    return UserRequirement.of(settings.get(), EdgeHosts.exist(catalog.catalog()));
+    // Only the check of a ConfigNode's upgrade can tell whether this would lock out a sender.
+    boolean upgraded = catalog.features().current().supports(Feature.UNLISTED_ADDRESSES);
+    return UserRequirement.of(settings.get(), upgraded && EdgeHosts.exist(catalog.catalog()));
   }
 
   @Override
   public boolean hasDefaultRootPassword() {
-    return defaultRootPassword.inUse();
+    return rootPassword.isWellKnown();
   }
 
   @Override

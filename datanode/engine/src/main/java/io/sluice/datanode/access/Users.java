@@ -1,5 +1,7 @@
 package io.sluice.datanode.access;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.sluice.common.credential.PasswordKey;
 import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.credential.Verifier;
@@ -9,6 +11,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.rights.Account;
+import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +35,6 @@ public final class Users implements Credentials {
 
   private static final Logger LOG = LoggerFactory.getLogger(Users.class);
   private static final String ROOT = "root";
-  private static final String ROOT_PASSWORD_AT_FIRST = "root";
   private static final String WRONG = "Wrong user name or password";
 
   /** Limit of concurrent slow checks, so that many logins do not occupy all processors. */
@@ -65,12 +67,17 @@ public final class Users implements Credentials {
    */
   private Verifier rootAtFirst;
 
+  private String rootAtFirstPassword;
+
   private volatile long lookedAtMs;
 
   /** The users in the catalog. */
   public interface Source {
     /** The user of that name; empty for none, and for root until its password is changed. */
     Optional<UserInfo> user(String name);
+
+    /** Returns the password that root has until somebody sets one. */
+    String initialRootPassword();
 
     /** Milliseconds since a ConfigNode last confirmed the catalog. */
     long confirmedMsAgo();
@@ -180,7 +187,8 @@ public final class Users implements Credentials {
   private Optional<Account> check(String user, String password) throws StatusException {
     Optional<UserInfo> info = source.user(user);
     if (info.isEmpty() && user.equals(ROOT)) {
-      return password.equals(ROOT_PASSWORD_AT_FIRST)
+      return MessageDigest.isEqual(
+              password.getBytes(UTF_8), source.initialRootPassword().getBytes(UTF_8))
           ? Optional.of(Account.named(ROOT))
           : Optional.empty();
     }
@@ -242,8 +250,10 @@ public final class Users implements Credentials {
   }
 
   private synchronized Verifier rootAtFirst() {
-    if (rootAtFirst == null) {
-      rootAtFirst = Verifier.of(PasswordKey.of(ROOT, ROOT_PASSWORD_AT_FIRST), random);
+    String password = source.initialRootPassword();
+    if (!password.equals(rootAtFirstPassword)) {
+      rootAtFirst = Verifier.of(PasswordKey.of(ROOT, password), random);
+      rootAtFirstPassword = password;
     }
     return rootAtFirst;
   }
@@ -256,13 +266,13 @@ public final class Users implements Credentials {
         SecretBytes.of(info.getServerKey()));
   }
 
-  /** Returns whether a user has this password, without counting a failed login. Slow. */
+  /** Returns whether a user was given this password, without counting a failed login. Slow. */
   public static boolean hasPassword(Catalog catalog, String user, String password) {
     return Stream.ofNullable(catalog.getUsers())
         .flatMap(List::stream)
         .filter(info -> info.getName().equals(user))
         .findFirst()
         .map(info -> verifier(info).accepts(PasswordKey.of(user, password)))
-        .orElse(user.equals(ROOT) && password.equals(ROOT_PASSWORD_AT_FIRST));
+        .orElse(false);
   }
 }

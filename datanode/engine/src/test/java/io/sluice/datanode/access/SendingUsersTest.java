@@ -2,6 +2,7 @@ package io.sluice.datanode.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.net.NodeTls;
 import io.sluice.common.rights.Privilege;
 import io.sluice.common.rpc.UserInfo;
 import io.sluice.common.time.MonotonicClock;
@@ -23,9 +24,11 @@ class SendingUsersTest {
     CatalogCache catalog =
         new CatalogCache(
             cluster.catalog(), null, Runnable::run, nodes -> {}, MonotonicClock.SYSTEM);
+    var root = new RootPassword(catalog, NodeTls.OFF.secret());
     return new SendingUsers(
-        new Users(new CatalogUsers(catalog, () -> false), MonotonicClock.SYSTEM),
+        new Users(new CatalogUsers(catalog, root, () -> false), MonotonicClock.SYSTEM),
         catalog,
+        root,
         () -> null);
   }
 

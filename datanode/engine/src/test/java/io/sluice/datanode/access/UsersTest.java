@@ -34,6 +34,7 @@ class UsersTest {
   private final Users users = new Users(source, nowMs::get);
 
   private static final class FakeSource implements Users.Source {
+    String initialRootPassword = "root";
     final Map<String, UserInfo> known = new HashMap<>();
     final Map<String, UserInfo> elsewhere = new HashMap<>();
     long confirmedMsAgo;
@@ -42,6 +43,11 @@ class UsersTest {
     @Override
     public Optional<UserInfo> user(String name) {
       return Optional.ofNullable(known.get(name));
+    }
+
+    @Override
+    public String initialRootPassword() {
+      return initialRootPassword;
     }
 
     @Override
@@ -79,6 +85,18 @@ class UsersTest {
     source.elsewhere.putAll(source.known);
     assertThat(refusal("root", "root").code()).isEqualTo(801);
     assertThat(refusal("root", "other")).isNull();
+  }
+
+  @Test
+  void theGeneratedPasswordOfRootReplacesTheFormerOneForLoginsAndProofs() {
+    Verifier former = users.verifier("root").orElseThrow();
+    source.initialRootPassword = "generated";
+
+    assertThat(refusal("root", "root").code()).isEqualTo(801);
+    assertThat(refusal("root", "generated")).isNull();
+    assertThat(users.holds("root", former)).isFalse();
+    assertThat(users.verifier("root").orElseThrow().accepts(PasswordKey.of("root", "generated")))
+        .isTrue();
   }
 
   @Test

@@ -41,6 +41,11 @@ abstract class SessionFixture {
     }
 
     @Override
+    public String initialRootPassword() {
+      return "root";
+    }
+
+    @Override
     public long confirmedMsAgo() {
       return 0;
     }

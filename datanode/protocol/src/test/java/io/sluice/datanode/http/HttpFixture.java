@@ -57,6 +57,11 @@ public abstract class HttpFixture {
     }
 
     @Override
+    public String initialRootPassword() {
+      return "root";
+    }
+
+    @Override
     public long confirmedMsAgo() {
       return 0;
     }

@@ -5,6 +5,7 @@ import io.sluice.common.rpc.PipeStatus;
 import io.sluice.common.rpc.SenderState;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.BoxName;
+import io.sluice.datanode.access.RootPassword;
 import io.sluice.datanode.authority.EdgeHosts;
 import io.sluice.datanode.join.RequestFile.State;
 import io.sluice.datanode.join.RequestWorker.Report;
@@ -30,11 +31,16 @@ record AuthorityJob(OwnCluster cluster, CloudAuthority authority, SenderUsers se
   private static final int NAMES_MAX = 5;
 
   @Override
-  public Report run(Map<String, String> request) throws IOException, StatusException {
+  public Report run(Map<String, String> request)
+      throws IOException, StatusException, RejectedException {
     cluster.catalog().refresh();
     String password = request.get(ROOT_PASSWORD);
-    if (!password.isEmpty() && cluster.catalog().user("root").isEmpty()) {
+    RootPassword root = cluster.rootPassword();
+    if (root.isReplacedBy(password)) {
       cluster.execute(new UserStatement.SetPassword("root", new Secret(password)));
+    } else if (!root.isChosen() && root.isWellKnown()) {
+      throw new RejectedException(
+          "root keeps the password root until all nodes are upgraded. Finish the upgrade, or set SLUICE_ROOT_PASSWORD.");
     }
     // These are listed as refused soon after the authority exists.
     List<String> withoutUser = sendersWithoutUser();

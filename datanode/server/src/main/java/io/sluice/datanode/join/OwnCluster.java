@@ -10,6 +10,7 @@ import io.sluice.common.rpc.SenderInfo;
 import io.sluice.common.rpc.SendersResp;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.BoxName;
+import io.sluice.datanode.access.RootPassword;
 import io.sluice.datanode.access.Users;
 import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.membership.ConfigNodeClient;
@@ -27,6 +28,7 @@ public record OwnCluster(
     StatementExecutor statements,
     ConfigNodeClient configNode,
     CatalogCache catalog,
+    RootPassword rootPassword,
     PipeService service) {
   void execute(Statement statement) throws StatusException {
     statements.execute(

@@ -1,0 +1,199 @@
+package io.sluice.it.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.sluice.it.Build;
+import io.sluice.it.Members;
+import io.sluice.it.Sql;
+import io.sluice.it.TestClusters;
+import io.sluice.it.WrittenRows;
+import io.sluice.tools.local.LocalCluster;
+import io.sluice.tools.local.LocalNode;
+import io.sluice.tools.local.Programs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Upgrades real nodes of 0.6.0, whose clients log in as root with the password root. */
+@Tag("security")
+class RollingUpgradeIT {
+  private static final Duration LONG = Duration.ofMinutes(3);
+
+  @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
+
+  /** Runs the release or this build, without the secrets that the tests' nodes inherit. */
+  private static Path launcher;
+
+  private static Path release;
+
+  @BeforeAll
+  static void unpackRelease() throws IOException {
+    release = Files.createDirectory(CLUSTERS.folder().resolve("release"));
+    launcher = CLUSTERS.folder().resolve("sluice");
+    Programs.run(
+        Build.root() + "/.ci/released-packages",
+        Build.PREVIOUS_RELEASE,
+        release.toString(),
+        "tar.gz");
+    Programs.run(
+        "tar",
+        "xzf",
+        release + "/sluice-0.6.0.tar.gz",
+        "-C",
+        release.toString(),
+        "--strip-components=1");
+  }
+
+  @BeforeEach
+  void useRelease() throws IOException {
+    install(release.resolve("sluice"), release.resolve("lib"));
+  }
+
+  private static void useThisBuild() throws IOException {
+    install(Build.launcher().script(), Path.of(Build.environment().get("SLUICE_LIBRARIES")));
+  }
+
+  private static void install(Path script, Path libraries) throws IOException {
+    Files.writeString(
+        launcher,
+        """
+        #!/bin/sh
+        SLUICE_ROOT_PASSWORD="$CHOSEN" SLUICE_CLUSTER_SECRET="$GIVEN" SLUICE_LIBRARIES='%s' exec '%s' "$@"
+        """
+            .formatted(libraries, script));
+    assertThat(launcher.toFile().setExecutable(true)).isTrue();
+  }
+
+  private static LocalCluster cluster(String name) {
+    return CLUSTERS.startedBy(name, launcher, release.resolve("conf"));
+  }
+
+  @Test
+  void aClusterGetsItsSecretWhileAClientWrites() throws Exception {
+    LocalCluster cluster = cluster("cloud").start(3, 3);
+    LocalNode asked = cluster.dataNodes().getFirst();
+    try (Sql sql = Sql.at(asked)) {
+      Members.awaitRunning(cluster, sql);
+      sql.run("CREATE DATABASE root.t WITH DATA_REPLICATION_FACTOR=3");
+    }
+    useThisBuild();
+    LocalNode configNode = cluster.configNodes().getLast();
+    assertThatThrownBy(() -> configNode.maintain("check", "confignode"))
+        .hasMessageContaining("root/root");
+    try (Sql sql = Sql.at(asked)) {
+      sql.run("ALTER USER root SET PASSWORD 'root'");
+    }
+
+    try (WrittenRows rows = WrittenRows.start("root.t", cluster.dataNodes())) {
+      for (LocalNode node : cluster.nodes()) {
+        awaitRow(rows);
+        assertThatThrownBy(() -> node.maintain("secret")).hasMessageContaining("all nodes");
+        node.maintain("check", node.role());
+        node.stop();
+        node.start();
+        awaitRunning(cluster, asked);
+      }
+      for (LocalNode node : cluster.nodes()) {
+        await().atMost(LONG).untilAsserted(() -> InternalPorts.assertClosed(node));
+        assertThat(node.maintain("secret")).isEqualTo(asked.maintain("secret"));
+      }
+      // The other two replicas can now reach each other only with the secret.
+      asked.kill9();
+      awaitRow(rows);
+      awaitRow(rows);
+      asked.start();
+      rows.finish();
+      for (LocalNode node : cluster.dataNodes()) {
+        try (Sql sql = Sql.at(node)) {
+          rows.assertThere(sql);
+        }
+      }
+    }
+    cluster.close();
+  }
+
+  @Test
+  void theCheckHoldsBackAnUpgradeThatWouldReplaceThePasswordOfSensors() throws Exception {
+    LocalNode edge = cluster("edge").addStandalone();
+    edge.start();
+    try (Sql sensor = Sql.at(edge)) {
+      sensor.run("INSERT INTO root.plant.oven(time, temperature) VALUES (1, 181.5)");
+    }
+    useThisBuild();
+
+    assertThatThrownBy(() -> edge.maintain("check", "standalone"))
+        .hasMessageContainingAll("root/root", "SLUICE_ROOT_PASSWORD=root");
+    edge.maintain(Map.of("CHOSEN", "root"), "check", "standalone");
+    edge.maintain(Map.of("SLUICE_GENERATE_ROOT_PASSWORD", "true"), "check", "standalone");
+    edge.kill9();
+    assertThatThrownBy(() -> edge.maintain("check", "standalone"))
+        .hasMessageContaining("root/root");
+
+    edge.start();
+    assertThatThrownBy(() -> Sql.at(edge).close()).hasMessageContaining("Wrong user name");
+    InternalPorts.assertClosed(edge);
+    try (Sql sql = Sql.as("root", edge.maintain("password").strip(), edge)) {
+      assertThat(sql.table("SELECT temperature FROM root.plant.oven").rows()).hasSize(1);
+    }
+    assertThat(edge.maintain("check", "standalone")).contains("can start");
+    edge.stop();
+  }
+
+  @Test
+  void aNodeThatIsLostDuringTheUpgradeCanBeReplaced() throws Exception {
+    LocalCluster cluster = cluster("damaged").start(1, 3);
+    LocalNode asked = cluster.dataNodes().getFirst();
+    LocalNode lost = cluster.dataNodes().getLast();
+    int id;
+    try (Sql sql = Sql.at(asked)) {
+      Members.awaitRunning(cluster, sql);
+      id = Members.id(sql, lost);
+      sql.run(
+          "ALTER USER root SET PASSWORD 'root'",
+          "CREATE DATABASE root.t WITH DATA_REPLICATION_FACTOR=3",
+          "INSERT INTO root.t.d(time, s) VALUES (1, 2)");
+    }
+    useThisBuild();
+    for (LocalNode node :
+        List.of(cluster.configNodes().getFirst(), lost, cluster.dataNodes().get(1), asked)) {
+      if (node.equals(asked)) {
+        lost.kill9();
+      }
+      node.stop();
+      node.start();
+    }
+
+    try (Sql sql = Sql.at(asked)) {
+      await()
+          .atMost(LONG)
+          .until(() -> sql.table("SHOW PROBLEMS").rows().toString().contains("OPEN_PORTS"));
+      LocalNode replacement = cluster.addDataNode(Map.of("GIVEN", "pending"));
+      replacement.start();
+      await().atMost(LONG).ignoreExceptions().untilAsserted(() -> sql.run("REMOVE DATANODE " + id));
+      await().atMost(LONG).untilAsserted(() -> InternalPorts.assertClosed(replacement));
+      assertThat(sql.table("SELECT s FROM root.t.d").rows()).hasSize(1);
+    }
+    cluster.close();
+  }
+
+  private static void awaitRunning(LocalCluster cluster, LocalNode asked) throws Exception {
+    try (Sql sql = Sql.at(asked)) {
+      Members.awaitRunning(cluster, sql);
+    }
+  }
+
+  private static void awaitRow(WrittenRows rows) {
+    int before = rows.count();
+    await().atMost(LONG).until(() -> rows.count() > before);
+  }
+}
