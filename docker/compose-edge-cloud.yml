@@ -6,17 +6,18 @@
 #      │ plant 172.30.1.0/24           │               │    three replicas of each region)
 #                                                      │ cloud 172.30.2.0/24
 #
-# Only DataNodes are on the uplink, where pipes pass; between the nodes of a cluster nothing is encrypted, so their inner
-# networks lead nowhere else. Addresses are fixed: sinks and the white list name them. What the cloud lets in is in
+# Only DataNodes are on the uplink, where pipes pass. The service `secrets` generates the secret of each cluster and the
+# token for the metrics. Addresses are fixed: sinks and the white list name them. What the cloud lets in is in
 # docker/cloud-conf/iotdb-common.properties; after a change, LOAD CONFIGURATION on each of its DataNodes re-reads it.
 #
 #   docker compose -f docker/compose-edge-cloud.yml up -d
 #   docker compose -f docker/compose-edge-cloud.yml exec cloud-data-1 entrypoint.sh authority --host 172.30.0.31,172.30.0.32,172.30.0.33
-#   docker compose -f docker/compose-edge-cloud.yml exec cloud-data-1 sluice cli -h 172.30.0.31 -pw PASSWORD -e "CREATE JOIN TOKEN"
+#   docker compose -f docker/compose-edge-cloud.yml exec cloud-data-1 sluice cli -h 172.30.0.31 -e "CREATE JOIN TOKEN"
 #   docker compose -f docker/compose-edge-cloud.yml exec edge entrypoint.sh join 172.30.0.31:6667 TOKEN --name edge
 #
 # The edge serves MQTT on 127.0.0.1:1883 and HTTP with the console on 127.0.0.1:18080; the cloud's console is on
-# 127.0.0.1:28080. `--profile monitoring` adds Prometheus on 127.0.0.1:9090 and Grafana on 127.0.0.1:3000.
+# 127.0.0.1:28080. `exec SERVICE entrypoint.sh password` prints the password of root there.
+# `--profile monitoring` adds Prometheus on 127.0.0.1:9090 and Grafana on 127.0.0.1:3000.
 #
 # About 3 GB of memory. Data is in volumes; `down` keeps them, `down -v` does not.
 
@@ -29,7 +30,10 @@ x-confignode: &confignode
   restart: unless-stopped
   stop_grace_period: 60s
   mem_limit: 256m
-x-confignode-memory: &confignode-memory
+x-metrics: &metrics
+  SLUICE_metrics_token_file: /run/secrets/metrics/token
+x-confignode-settings: &confignode-settings
+  <<: *metrics
   SLUICE_HEAP: 64m
   SLUICE_DIRECT: 48m
 x-datanode: &datanode
@@ -39,17 +43,37 @@ x-datanode: &datanode
   restart: unless-stopped
   stop_grace_period: 60s
   mem_limit: 512m
-x-datanode-memory: &datanode-memory
+x-datanode-settings: &datanode-settings
+  <<: *metrics
+  # The ports are published only on 127.0.0.1. Their clients arrive from the gateway.
+  SLUICE_plain_login_networks: gateway
   SLUICE_HEAP: 192m
   SLUICE_DIRECT: 96m
+x-generated: &generated
+  secrets: {condition: service_completed_successfully}
 
 services:
+  # Only the containers that mount a volume can read its file.
+  secrets:
+    image: ${SLUICE_IMAGE:-sluice}
+    logging: *logging
+    user: root
+    network_mode: none
+    healthcheck: {disable: true}
+    working_dir: /secrets
+    command:
+      - sh
+      - -ec
+      - for file in plant/secret cloud/secret metrics/token; do [ -s $$file ] || head -c 24 /dev/urandom | base64 >$$file; done; sync */*
+    volumes: ["plant-secret:/secrets/plant", "cloud-secret:/secrets/cloud", "metrics-token:/secrets/metrics"]
+
   edge:
     <<: *datanode
     command: standalone
     hostname: edge
+    depends_on: *generated
     environment:
-      <<: *datanode-memory
+      <<: *datanode-settings
       SLUICE_dn_internal_address: 172.30.3.11
       SLUICE_enable_rest_service: "true"
       SLUICE_enable_mqtt_service: "true"
@@ -60,24 +84,32 @@ services:
       - 127.0.0.1:${SLUICE_EDGE_PORT:-6667}:6667
       - 127.0.0.1:${SLUICE_EDGE_HTTP_PORT:-18080}:18080
       - 127.0.0.1:${SLUICE_EDGE_MQTT_PORT:-1883}:1883
-    volumes: ["edge:/var/lib/sluice"]
+    volumes:
+      - edge:/var/lib/sluice
+      - metrics-token:/run/secrets/metrics:ro
 
   plant-config:
     <<: *confignode
     hostname: plant-config
+    depends_on: *generated
     environment:
-      <<: *confignode-memory
+      <<: *confignode-settings
+      SLUICE_cluster_secret_file: /run/secrets/cluster/secret
       SLUICE_cn_internal_address: 172.30.1.10
       SLUICE_cn_target_config_node_list: 172.30.1.10:10710
     networks:
       plant: {ipv4_address: 172.30.1.10}
-    volumes: ["plant-config:/var/lib/sluice"]
+    volumes:
+      - plant-config:/var/lib/sluice
+      - plant-secret:/run/secrets/cluster:ro
+      - metrics-token:/run/secrets/metrics:ro
   plant-data-1:
     <<: *datanode
     hostname: plant-data-1
     depends_on: [plant-config]
     environment:
-      <<: *datanode-memory
+      <<: *datanode-settings
+      SLUICE_cluster_secret_file: /run/secrets/cluster/secret
       SLUICE_dn_internal_address: 172.30.1.21
       SLUICE_dn_rpc_address: 172.30.0.21
       SLUICE_dn_target_config_node_list: 172.30.1.10:10710
@@ -85,59 +117,83 @@ services:
       plant: {ipv4_address: 172.30.1.21}
       uplink: {ipv4_address: 172.30.0.21}
     ports: ["127.0.0.1:${SLUICE_PLANT_PORT:-7667}:6667"]
-    volumes: ["plant-data-1:/var/lib/sluice"]
+    volumes:
+      - plant-data-1:/var/lib/sluice
+      - plant-secret:/run/secrets/cluster:ro
+      - metrics-token:/run/secrets/metrics:ro
   plant-data-2:
     <<: *datanode
     hostname: plant-data-2
     depends_on: [plant-config]
     environment:
-      <<: *datanode-memory
+      <<: *datanode-settings
+      SLUICE_cluster_secret_file: /run/secrets/cluster/secret
       SLUICE_dn_internal_address: 172.30.1.22
       SLUICE_dn_rpc_address: 172.30.0.22
       SLUICE_dn_target_config_node_list: 172.30.1.10:10710
     networks:
       plant: {ipv4_address: 172.30.1.22}
       uplink: {ipv4_address: 172.30.0.22}
-    volumes: ["plant-data-2:/var/lib/sluice"]
+    volumes:
+      - plant-data-2:/var/lib/sluice
+      - plant-secret:/run/secrets/cluster:ro
+      - metrics-token:/run/secrets/metrics:ro
 
   cloud-config-1:
     <<: *confignode
     hostname: cloud-config-1
+    depends_on: *generated
     environment:
-      <<: *confignode-memory
+      <<: *confignode-settings
+      SLUICE_cluster_secret_file: /run/secrets/cluster/secret
       SLUICE_cn_internal_address: 172.30.2.11
       SLUICE_cn_target_config_node_list: 172.30.2.11:10710
     networks:
       cloud: {ipv4_address: 172.30.2.11}
-    volumes: ["cloud-config-1:/var/lib/sluice", "./cloud-conf:/conf:ro"]
+    volumes:
+      - cloud-config-1:/var/lib/sluice
+      - ./cloud-conf:/conf:ro
+      - cloud-secret:/run/secrets/cluster:ro
+      - metrics-token:/run/secrets/metrics:ro
   cloud-config-2:
     <<: *confignode
     hostname: cloud-config-2
     depends_on: [cloud-config-1]
     environment:
-      <<: *confignode-memory
+      <<: *confignode-settings
+      SLUICE_cluster_secret_file: /run/secrets/cluster/secret
       SLUICE_cn_internal_address: 172.30.2.12
       SLUICE_cn_target_config_node_list: 172.30.2.11:10710
     networks:
       cloud: {ipv4_address: 172.30.2.12}
-    volumes: ["cloud-config-2:/var/lib/sluice", "./cloud-conf:/conf:ro"]
+    volumes:
+      - cloud-config-2:/var/lib/sluice
+      - ./cloud-conf:/conf:ro
+      - cloud-secret:/run/secrets/cluster:ro
+      - metrics-token:/run/secrets/metrics:ro
   cloud-config-3:
     <<: *confignode
     hostname: cloud-config-3
     depends_on: [cloud-config-1]
     environment:
-      <<: *confignode-memory
+      <<: *confignode-settings
+      SLUICE_cluster_secret_file: /run/secrets/cluster/secret
       SLUICE_cn_internal_address: 172.30.2.13
       SLUICE_cn_target_config_node_list: 172.30.2.11:10710
     networks:
       cloud: {ipv4_address: 172.30.2.13}
-    volumes: ["cloud-config-3:/var/lib/sluice", "./cloud-conf:/conf:ro"]
+    volumes:
+      - cloud-config-3:/var/lib/sluice
+      - ./cloud-conf:/conf:ro
+      - cloud-secret:/run/secrets/cluster:ro
+      - metrics-token:/run/secrets/metrics:ro
   cloud-data-1:
     <<: *datanode
     hostname: cloud-data-1
     depends_on: [cloud-config-1, cloud-config-2, cloud-config-3]
     environment:
-      <<: *datanode-memory
+      <<: *datanode-settings
+      SLUICE_cluster_secret_file: /run/secrets/cluster/secret
       SLUICE_dn_internal_address: 172.30.2.31
       SLUICE_dn_rpc_address: 172.30.0.31
       SLUICE_enable_rest_service: "true"
@@ -148,37 +204,52 @@ services:
     ports:
       - 127.0.0.1:${SLUICE_CLOUD_PORT:-8667}:6667
       - 127.0.0.1:${SLUICE_CLOUD_HTTP_PORT:-28080}:18080
-    volumes: ["cloud-data-1:/var/lib/sluice", "./cloud-conf:/conf:ro"]
+    volumes:
+      - cloud-data-1:/var/lib/sluice
+      - ./cloud-conf:/conf:ro
+      - cloud-secret:/run/secrets/cluster:ro
+      - metrics-token:/run/secrets/metrics:ro
   cloud-data-2:
     <<: *datanode
     hostname: cloud-data-2
     depends_on: [cloud-config-1, cloud-config-2, cloud-config-3]
     environment:
-      <<: *datanode-memory
+      <<: *datanode-settings
+      SLUICE_cluster_secret_file: /run/secrets/cluster/secret
       SLUICE_dn_internal_address: 172.30.2.32
       SLUICE_dn_rpc_address: 172.30.0.32
       SLUICE_dn_target_config_node_list: 172.30.2.11:10710,172.30.2.12:10710,172.30.2.13:10710
     networks:
       cloud: {ipv4_address: 172.30.2.32}
       uplink: {ipv4_address: 172.30.0.32}
-    volumes: ["cloud-data-2:/var/lib/sluice", "./cloud-conf:/conf:ro"]
+    volumes:
+      - cloud-data-2:/var/lib/sluice
+      - ./cloud-conf:/conf:ro
+      - cloud-secret:/run/secrets/cluster:ro
+      - metrics-token:/run/secrets/metrics:ro
   cloud-data-3:
     <<: *datanode
     hostname: cloud-data-3
     depends_on: [cloud-config-1, cloud-config-2, cloud-config-3]
     environment:
-      <<: *datanode-memory
+      <<: *datanode-settings
+      SLUICE_cluster_secret_file: /run/secrets/cluster/secret
       SLUICE_dn_internal_address: 172.30.2.33
       SLUICE_dn_rpc_address: 172.30.0.33
       SLUICE_dn_target_config_node_list: 172.30.2.11:10710,172.30.2.12:10710,172.30.2.13:10710
     networks:
       cloud: {ipv4_address: 172.30.2.33}
       uplink: {ipv4_address: 172.30.0.33}
-    volumes: ["cloud-data-3:/var/lib/sluice", "./cloud-conf:/conf:ro"]
+    volumes:
+      - cloud-data-3:/var/lib/sluice
+      - ./cloud-conf:/conf:ro
+      - cloud-secret:/run/secrets/cluster:ro
+      - metrics-token:/run/secrets/metrics:ro
 
   prometheus:
     profiles: [monitoring]
     image: ${PROMETHEUS_IMAGE:-prom/prometheus:v2.53.4}
+    depends_on: *generated
     restart: unless-stopped
     logging: *logging
     networks: [monitoring, edge, plant, cloud]
@@ -187,6 +258,7 @@ services:
       - ./monitoring/prometheus.yml:/etc/prometheus/prometheus.yml:ro
       - ../monitoring:/etc/sluice-monitoring:ro
       - prometheus:/prometheus
+      - metrics-token:/run/secrets/metrics:ro
   grafana:
     profiles: [monitoring]
     image: ${GRAFANA_IMAGE:-grafana/grafana:11.6.0}
@@ -221,6 +293,9 @@ networks:
     ipam: {config: [{subnet: 172.30.2.0/24}]}
 
 volumes:
+  plant-secret:
+  cloud-secret:
+  metrics-token:
   prometheus:
   edge:
   plant-config:

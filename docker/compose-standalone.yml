@@ -1,6 +1,7 @@
 # One node that is a whole cluster: an edge, or a first look. The image: see docker/Dockerfile.
 #   docker compose -f docker/compose-standalone.yml up -d
 #   docker compose -f docker/compose-standalone.yml exec sluice sluice cli
+#   docker compose -f docker/compose-standalone.yml exec sluice entrypoint.sh password
 # Data is in the volume; `down` keeps it, `down -v` does not.
 services:
   sluice:
@@ -15,6 +16,8 @@ services:
     environment:
       SLUICE_enable_rest_service: "true"
       SLUICE_enable_mqtt_service: "true"
+      # The ports are published only on 127.0.0.1. Their clients arrive from the gateway.
+      SLUICE_plain_login_networks: gateway
     ports:
       - 127.0.0.1:${SLUICE_PORT:-6667}:6667
       - 127.0.0.1:${SLUICE_HTTP_PORT:-18080}:18080

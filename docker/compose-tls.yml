@@ -1,6 +1,6 @@
 # TLS for the clients and pipes of docker/compose-edge-cloud.yml, over which it is laid:
 #
-#   export STORE_PASSWORD=...          # of the files that the next line makes in docker/certificates
+#   read -rs STORE_PASSWORD; export STORE_PASSWORD    # of the files that the next line makes in docker/certificates
 #   docker/certificates.sh
 #   docker compose -f docker/compose-edge-cloud.yml -f docker/compose-tls.yml up -d
 #   docker compose -f docker/compose-edge-cloud.yml -f docker/compose-tls.yml exec edge sluice cli -usessl -ts /certificates/clients-trust.p12
