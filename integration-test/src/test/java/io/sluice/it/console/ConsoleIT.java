@@ -1,5 +1,6 @@
 package io.sluice.it.console;
 
+import io.sluice.it.Sql;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -60,6 +61,10 @@ class ConsoleIT {
             1,
             new PrintWriter(System.err, true, UTF_8));
     fleet.start();
+    try (Sql cloud = Sql.at(fleet.cloud())) {
+      // The simulated edges and the pipes that the tests create have no user.
+      cloud.run("SET CONFIGURATION 'ip_white_list'='127.0.0.1'");
+    }
     setup = new ConsoleSteps.Setup(browser, fleet, CLUSTERS.folder());
     ConsoleSteps steps = new ConsoleSteps(setup);
     steps.logIn(fleet.cloud(), "root", "root");

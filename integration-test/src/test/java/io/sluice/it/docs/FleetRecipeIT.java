@@ -1,5 +1,6 @@
 package io.sluice.it.docs;
 
+import io.sluice.tools.local.LocalSecrets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -53,7 +54,7 @@ class FleetRecipeIT {
             .results()
             .map(block -> block.group(1))
             .toList();
-    assertThat(steps).hasSize(5);
+    assertThat(steps).hasSize(6);
     LocalNode cloud = CLUSTERS.named("cloud").addStandalone();
     LocalNode box = CLUSTERS.named("box").addStandalone();
     try (var ports = new FreePorts()) {
@@ -66,17 +67,19 @@ class FleetRecipeIT {
       placeholders.put("0.0.0.0", "127.0.0.1");
       placeholders.put("/etc/sluice/", "$NODE/");
 
-      placeholders.put("ROOT_PASSWORD", find("shown again: (\\w+)", run(cloud, steps.get(0))));
+      run(cloud, steps.get(0));
       placeholders.put(
           " TOKEN --", " " + find("(sluice1[.\\w]+)", run(cloud, steps.get(1))) + " --");
-      placeholders.put("SENSOR_PASSWORD", find("shown again: (\\w+)", run(box, steps.get(2))));
+      String password = find("shown again: (\\w+)", run(box, steps.get(2)));
       run(box, steps.get(3));
+      Files.writeString(box.home().resolve("mosquitto_pub"), "-u sensors\n-P " + password + "\n");
+      run(box, steps.get(4));
 
       await()
           .atMost(Duration.ofSeconds(60))
           .untilAsserted(
               () ->
-                  assertThat(run(cloud, steps.get(4)))
+                  assertThat(run(cloud, steps.get(5)))
                       .contains(
                           "ONLINE", "OU=Sluice box", "root.site17.line.oven.temperature", "21.5"));
     } finally {
@@ -98,6 +101,8 @@ class FleetRecipeIT {
     Path output = Files.createTempFile(CLUSTERS.folder(), "step", ".txt");
     var shell = new ProcessBuilder("bash", "-ec", MACHINE + script);
     shell.environment().putAll(Build.environment());
+    shell.environment().keySet().removeAll(LocalSecrets.ENVIRONMENT.keySet());
+    shell.environment().put("XDG_CONFIG_HOME", machine.home().toString());
     shell.environment().put("SLUICE_SHARED_MACHINE", "true");
     shell.environment().put("LAUNCHER", Build.root().resolve("sluice").toString());
     shell.environment().put("NODE", machine.home().toString());
