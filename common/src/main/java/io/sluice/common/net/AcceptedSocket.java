@@ -20,6 +20,9 @@ import org.slf4j.LoggerFactory;
  * {@value NodeTls#HANDSHAKE_MS_MAX} ms.
  */
 final class AcceptedSocket extends TlsSocket {
+  /** A connection that begins with this byte gets it back, and ends. Anybody may send it. */
+  static final int PING_BYTE = 0x7e;
+
   private static final Logger LOG = LoggerFactory.getLogger(AcceptedSocket.class);
 
   private final Socket socket;
@@ -97,6 +100,9 @@ final class AcceptedSocket extends TlsSocket {
       protectedBy(secured);
     } else if (first == OwnPorts.FIRST_BYTE && tls.ownPorts().recognizes(socket.getInputStream())) {
       inputStream_ = new BufferedInputStream(socket.getInputStream());
+    } else if (first == PING_BYTE) {
+      socket.getOutputStream().write(PING_BYTE);
+      inputStream_ = InputStream.nullInputStream();
     } else if (tls.takesPlain()) {
       plain = true;
       inputStream_ = new BufferedInputStream(all);

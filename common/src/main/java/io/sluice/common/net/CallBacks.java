@@ -9,7 +9,11 @@ import org.apache.thrift.TException;
 import org.apache.thrift.TServiceClient;
 import org.apache.thrift.TServiceClientFactory;
 
-/** Both ends of the question whether a peer can connect to this node. Thread-safe. */
+/**
+ * Both ends of the question whether a peer can connect to this node. A firewall or a DNS outage may
+ * spare existing connections, so both ends open new ones. If no node can, none gets a negative
+ * answer. Thread-safe.
+ */
 public final class CallBacks<C extends TServiceClient> implements AutoCloseable {
   private static final int TIMEOUT_MS = 1_000;
   private static final int QUESTIONS_MAX = 16;
@@ -33,7 +37,7 @@ public final class CallBacks<C extends TServiceClient> implements AutoCloseable 
     questions.offer(
         () -> {
           try {
-            answer.complete(Optional.of(callOnce(asking, peer, question)));
+            answer.complete(Optional.of(asking.callIfReachable(peer, question)));
           } catch (TException | RuntimeException e) {
             boolean older =
                 e instanceof TApplicationException call
@@ -47,23 +51,10 @@ public final class CallBacks<C extends TServiceClient> implements AutoCloseable 
   /** Returns whether a node answers on a new connection. Blocks. */
   public boolean reaches(Endpoint node, InternalClients.Call<C, ?> call) {
     try {
-      callOnce(calling, node, call);
+      calling.callIfReachable(node, call);
       return true;
     } catch (TException unanswered) {
       return false;
-    }
-  }
-
-  /**
-   * A firewall or a DNS outage may spare existing connections. If no node can open a new one, none
-   * gets a negative answer.
-   */
-  private <T> T callOnce(InternalClients<C> clients, Endpoint node, InternalClients.Call<C, T> call)
-      throws TException {
-    try {
-      return clients.callFresh(node, call);
-    } finally {
-      clients.forget(node);
     }
   }
 

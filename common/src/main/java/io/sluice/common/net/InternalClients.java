@@ -149,6 +149,32 @@ public final class InternalClients<C extends TServiceClient> implements AutoClos
     return attempt(open(node), patience, call);
   }
 
+  /**
+   * Like {@link #callIdempotent}, but fails unless the node also answers on a new connection. That
+   * connection carries only one byte, because a handshake for each call would be expensive.
+   */
+  <T> T callIfReachable(Endpoint node, Call<C, T> call) throws TException {
+    // Before the cluster has its secret, the node may be one that does not know the ping.
+    if (!tls.secret().stage().hasReached(SecretStage.SHARED)) {
+      try {
+        return callFresh(node, call);
+      } finally {
+        forget(node);
+      }
+    }
+    try (TSocket fresh = connect(node, /* secure= */ false)) {
+      fresh.write(new byte[] {AcceptedSocket.PING_BYTE});
+      fresh.flush();
+      fresh.readAll(new byte[1], 0, 1);
+    }
+    try {
+      return call(node, call);
+    } catch (TTransportException pooledConnectionMayBeDead) {
+      forget(node);
+      return callFresh(node, call);
+    }
+  }
+
   private <T> T attempt(Connection<C> connection, Patience patience, Call<C, T> call)
       throws TException {
     boolean clean = false;

@@ -1,5 +1,7 @@
 package io.sluice.common.net;
 
+import io.sluice.common.Patience;
+import java.util.concurrent.atomic.AtomicBoolean;
 import static io.sluice.common.net.SecretStage.OFFERED;
 import static io.sluice.common.net.SecretStage.REQUIRED;
 import static io.sluice.common.net.SecretStage.SHARED;
@@ -135,6 +137,23 @@ class MembersOnlyTest {
       assertThatThrownBy(() -> call(restored, server)).hasMessage(NodeTls.PLAIN_REFUSED);
       call(restored, server);
       assertThat(served).hasValue(1);
+    }
+  }
+
+  @Test
+  void aNodeIsReachableOnlyWhileNewConnectionsGetThrough() throws Exception {
+    var blocked = new AtomicBoolean();
+    var open = TcpForwarder.Pump.through((_, _) -> true);
+    var dropping = TcpForwarder.Pump.through((_, _) -> false);
+    try (var server = server(node(SECRET, REQUIRED));
+        var callBacks = new CallBacks<>(new ConfigNodeService.Client.Factory(), node(SECRET, REQUIRED));
+        var firewall = TcpForwarder.to(server::port, () -> new TcpForwarder.Pumps(blocked.get() ? dropping : open, open))) {
+      var address = new Endpoint("127.0.0.1", firewall.port());
+      Patience.await().until(() -> callBacks.reaches(address, ConfigNodeService.Client::lead));
+
+      blocked.set(true);
+
+      assertThat(callBacks.reaches(address, ConfigNodeService.Client::lead)).isFalse();
     }
   }
 
