@@ -1,13 +1,12 @@
 package io.sluice.common.net;
 
-import io.sluice.common.Patience;
-import java.util.concurrent.atomic.AtomicBoolean;
 import static io.sluice.common.net.SecretStage.OFFERED;
 import static io.sluice.common.net.SecretStage.REQUIRED;
 import static io.sluice.common.net.SecretStage.SHARED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.common.Patience;
 import io.sluice.common.credential.ClusterSecret;
 import io.sluice.common.rpc.ConfigNodeService;
 import io.sluice.common.rpc.Endpoint;
@@ -20,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.thrift.TException;
 import org.junit.jupiter.api.Test;
@@ -146,8 +146,12 @@ class MembersOnlyTest {
     var open = TcpForwarder.Pump.through((_, _) -> true);
     var dropping = TcpForwarder.Pump.through((_, _) -> false);
     try (var server = server(node(SECRET, REQUIRED));
-        var callBacks = new CallBacks<>(new ConfigNodeService.Client.Factory(), node(SECRET, REQUIRED));
-        var firewall = TcpForwarder.to(server::port, () -> new TcpForwarder.Pumps(blocked.get() ? dropping : open, open))) {
+        var callBacks =
+            new CallBacks<>(new ConfigNodeService.Client.Factory(), node(SECRET, REQUIRED));
+        var firewall =
+            TcpForwarder.to(
+                server::port,
+                () -> new TcpForwarder.Pumps(blocked.get() ? dropping : open, open))) {
       var address = new Endpoint("127.0.0.1", firewall.port());
       Patience.await().until(() -> callBacks.reaches(address, ConfigNodeService.Client::lead));
 

@@ -93,6 +93,7 @@ class PlainLoginsTest {
           dn_rpc_address=0.0.0.0 remote_logins_need_tls=true          | false | 1
           dn_rpc_address=0.0.0.0                                      | true  | 1
           mqtt_host=0.0.0.0                                           | true  | 0
+          proxy_protocol_addresses=127.0.0.1                          | true  | 1
           mqtt_host=0.0.0.0 enable_mqtt_service=true                  | true  | 1
           dn_rpc_address=0.0.0.0 plain_login_networks=none            | true  | 0
           dn_rpc_address=0.0.0.0 enable_thrift_ssl=true               | true  | 0

@@ -150,6 +150,22 @@ class RollingUpgradeIT {
   }
 
   @Test
+  void aHalfUpgradedClusterDoesNotOpenItsPortsWithRootRoot() throws Exception {
+    LocalCluster cluster = cluster("mixed");
+    cluster.addConfigNode().start();
+    LocalNode dataNode = cluster.addDataNode();
+    dataNode.start();
+    useThisBuild();
+    dataNode.stop();
+    dataNode.start();
+
+    assertThatThrownBy(() -> dataNode.maintain("authority", "--host", "127.0.0.1"))
+        .hasMessageContaining("Finish the upgrade");
+    Sql.at(dataNode).close();
+    cluster.close();
+  }
+
+  @Test
   void aNodeThatIsLostDuringTheUpgradeCanBeReplaced() throws Exception {
     LocalCluster cluster = cluster("damaged").start(1, 3);
     LocalNode asked = cluster.dataNodes().getFirst();

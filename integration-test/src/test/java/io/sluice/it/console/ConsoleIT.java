@@ -1,11 +1,11 @@
 package io.sluice.it.console;
 
-import io.sluice.it.Sql;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.net.FreePorts;
 import io.sluice.it.HostInterfaces;
+import io.sluice.it.Sql;
 import io.sluice.it.TestClusters;
 import io.sluice.tools.demo.LiveFleet;
 import java.io.PrintWriter;

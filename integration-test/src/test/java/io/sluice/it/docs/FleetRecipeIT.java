@@ -1,6 +1,5 @@
 package io.sluice.it.docs;
 
-import io.sluice.tools.local.LocalSecrets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,6 +8,7 @@ import io.sluice.it.Build;
 import io.sluice.it.TestClusters;
 import io.sluice.it.mqtt.Mosquitto;
 import io.sluice.tools.local.LocalNode;
+import io.sluice.tools.local.LocalSecrets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -113,6 +113,18 @@ class GeneratedSecretsIT {
   }
 
   @Test
+  void thePasswordGivenToAuthorityReplacesRootRoot() throws Exception {
+    LocalNode node = CLUSTERS.named("opened").addStandalone();
+    node.start();
+
+    node.maintain(
+        Map.of("SLUICE_ROOT_PASSWORD", "a-long-password"), "authority", "--host", "127.0.0.1");
+
+    assertNoDefaultPassword(node);
+    Sql.as("root", "a-long-password", node).close();
+  }
+
+  @Test
   void aConfigNodeThatHasLostItsSecretWithItsDirectoryFoundsNoSecondCluster() throws Exception {
     LocalCluster cluster = CLUSTERS.withEnvironment("lost", Map.of(), DEFAULTS);
     LocalNode configNode = cluster.addConfigNode();

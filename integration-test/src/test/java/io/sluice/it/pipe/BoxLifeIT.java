@@ -115,7 +115,7 @@ class BoxLifeIT {
             "CLOUD_HOST", "127.0.0.1",
             "CLOUD_PORT", String.valueOf(port(cloud)),
             "CLOUD_PASSWORD", password,
-            "ROOT_PASSWORD", PASSWORD);
+            "SLUICE_ROOT_PASSWORD", PASSWORD);
     return CLUSTERS.withEnvironment(directory, settings, environment).addStandalone();
   }
 
@@ -165,7 +165,7 @@ class BoxLifeIT {
   void boxesAreProvisionedWhileTheCloudIsUnreachable() throws Exception {
     LocalNode incomplete = box("incomplete", "site1", "");
     assertThatThrownBy(incomplete::start)
-        .hasMessageContaining("line 3: the environment variable CLOUD_PASSWORD is not set");
+        .hasMessageContaining("line 2: the environment variable CLOUD_PASSWORD is not set");
     assertThat(incomplete.home().resolve("data")).doesNotExist();
 
     site1 = box("first", "site1", PASSWORD);
