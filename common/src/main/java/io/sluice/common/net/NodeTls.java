@@ -122,14 +122,6 @@ public final class NodeTls {
     }
   }
 
-  public X509ExtendedKeyManager keys() {
-    return keys;
-  }
-
-  public X509ExtendedTrustManager trust() {
-    return trust;
-  }
-
   /**
    * Returns the context for a connection. A session is resumed only if the secret alone has
    * admitted it, because a certificate can expire.

@@ -77,7 +77,7 @@ final class AcceptedChannel extends ByteToMessageDecoder {
     engine.setUseClientMode(false);
     SSLParameters parameters = engine.getSSLParameters();
     parameters.setNeedClientAuth(true);
-    parameters.setApplicationProtocols(new String[] {"h2"});
+    parameters.setApplicationProtocols(new String[] {RaftTls.HTTP_2});
     engine.setSSLParameters(parameters);
     return engine;
   }

@@ -51,6 +51,7 @@ final class NamedRpc implements GrpcServices {
     this.wrapped = wrapped;
     this.server = server;
     this.transport = transport;
+    switchToTls();
   }
 
   GrpcServicesImpl wrapped() {
@@ -64,21 +65,17 @@ final class NamedRpc implements GrpcServices {
   }
 
   private synchronized void note(Collection<RaftPeer> peers) {
-    boolean wasAlone = others.isEmpty();
     peers.forEach(peer -> others.add(peer.getId()));
     others.remove(server.getId());
-    if (wasAlone) {
-      switchToTls();
-    }
   }
 
   /**
-   * Switches to TLS if that has become due. A server without peers saves the time and the memory.
+   * Switches to TLS if that has become due.
    *
    * @return the peers whose connections must be replaced
    */
   synchronized Set<RaftPeerId> switchToTls() {
-    if (secure || others.isEmpty() || !transport.tls().connectsWithTls()) {
+    if (secure || !transport.tls().connectsWithTls()) {
       return Set.of();
     }
     connectWithTls.run();

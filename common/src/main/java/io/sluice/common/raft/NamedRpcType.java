@@ -61,13 +61,13 @@ public final class NamedRpcType implements RpcType {
 
     @Override
     public GrpcServices newRaftServerRpc(RaftServer server) {
-      RaftTls ends = new RaftTls(transport.tls());
+      RaftTls accepting = new RaftTls(transport.tls());
       GrpcServicesImpl.Builder services =
           GrpcServicesImpl.newBuilder()
               .setServer(server)
               .setCustomizer(
                   (builder, types) ->
-                      (transport.tls().takesTls() ? ends.customize(builder, types) : builder)
+                      (transport.tls().takesTls() ? accepting.customize(builder, types) : builder)
                           .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
                           .keepAliveTimeout(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
                           .intercept(new DurableReplies(server, transport))
@@ -77,7 +77,7 @@ public final class NamedRpcType implements RpcType {
           services.build(),
           server,
           transport,
-          () -> services.setServerSslContextForClient(ends.connecting()));
+          () -> services.setServerSslContextForClient(new ConnectingContext(transport.tls())));
     }
 
     @Override

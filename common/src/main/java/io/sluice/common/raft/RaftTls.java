@@ -3,37 +3,22 @@ package io.sluice.common.raft;
 import io.sluice.common.net.NodeTls;
 import java.util.EnumSet;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLException;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.thirdparty.io.grpc.netty.GrpcHttp2ConnectionHandler;
-import org.apache.ratis.thirdparty.io.grpc.netty.GrpcSslContexts;
 import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiator;
 import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiators;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandler;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContextBuilder;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.apache.ratis.thirdparty.io.netty.util.AsciiString;
 
-/** Both ends of the connections between Raft servers, as {@link NodeTls} has them. */
+/** Applies the rules of {@link NodeTls} to the connections that a Raft server accepts. */
 final class RaftTls implements GrpcServices.Customizer {
+  static final String HTTP_2 = "h2";
+
   private final NodeTls tls;
 
   RaftTls(NodeTls tls) {
     this.tls = tls;
-  }
-
-  /** For connections made here. Follows the certificates as they are renewed. */
-  SslContext connecting() {
-    try {
-      SslContextBuilder builder =
-          SslContextBuilder.forClient().keyManager(tls.keys()).trustManager(tls.trust());
-      // The JDK's provider, whose errors can be explained to users.
-      return GrpcSslContexts.configure(builder, SslProvider.JDK).build();
-    } catch (SSLException e) {
-      throw new IllegalStateException("this JDK has no TLS for gRPC", e);
-    }
   }
 
   @Override

@@ -11,6 +11,8 @@ import io.sluice.common.credential.ClusterSecret;
 import io.sluice.common.rpc.ConfigNodeService;
 import io.sluice.common.rpc.Endpoint;
 import io.sluice.common.rpc.Status;
+import io.sluice.common.tls.MemberKeys;
+import io.sluice.common.tls.MemberTrust;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
@@ -19,8 +21,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ssl.X509ExtendedKeyManager;
 import org.apache.thrift.TException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -97,19 +101,19 @@ class MembersOnlyTest {
 
   @Test
   void theProofOfAMemberIsUselessWithAnotherKey() throws Exception {
-    NodeTls member = node(SECRET, REQUIRED);
-    X509Certificate proof = certificateOf(member);
-    X509Certificate stranger = certificateOf(node(ClusterSecret.random(), REQUIRED));
+    MemberTrust trust = new MemberTrust(null, false, () -> Optional.of(SECRET), () -> true);
+    X509Certificate proof = certificateOf(SECRET);
+    X509Certificate stranger = certificateOf(ClusterSecret.random());
 
-    member.trust().checkClientTrusted(new X509Certificate[] {proof}, "EdDSA");
+    trust.checkClientTrusted(new X509Certificate[] {proof}, "EdDSA");
     assertThatThrownBy(
-            () ->
-                member.trust().checkClientTrusted(new X509Certificate[] {stranger, proof}, "EdDSA"))
+            () -> trust.checkClientTrusted(new X509Certificate[] {stranger, proof}, "EdDSA"))
         .isInstanceOf(CertificateException.class);
   }
 
-  private static X509Certificate certificateOf(NodeTls node) {
-    return node.keys().getCertificateChain(node.keys().getClientAliases("EdDSA", null)[0])[0];
+  private static X509Certificate certificateOf(ClusterSecret secret) {
+    X509ExtendedKeyManager keys = MemberKeys.manager(null, () -> Optional.of(secret));
+    return keys.getCertificateChain(keys.getClientAliases("EdDSA", null)[0])[0];
   }
 
   @Test
