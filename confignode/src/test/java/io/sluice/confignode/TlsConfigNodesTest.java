@@ -125,7 +125,10 @@ class TlsConfigNodesTest {
       slow.getOutputStream().write(new byte[] {NodeTls.HANDSHAKE_BYTE, 3, 1, 1, 0, 1});
       plain.getOutputStream().write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes());
       String told = new String(plain.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-      assertThat(told).endsWith(NodeTls.PLAIN_REFUSED);
+      assertThat(told)
+          .endsWith(
+              "this node takes TLS connections only, from nodes with its cluster secret"
+                  + " (SLUICE_CLUSTER_SECRET)");
       for (Socket unfinished : List.of(silent, slow)) {
         unfinished.setSoTimeout(3 * NodeTls.HANDSHAKE_MS_MAX);
         unfinished.getInputStream().readAllBytes();

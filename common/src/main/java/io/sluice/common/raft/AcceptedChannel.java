@@ -4,8 +4,6 @@ import io.sluice.common.net.NodeTls;
 import io.sluice.common.tls.TlsFailure;
 import java.net.InetSocketAddress;
 import java.util.List;
-import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLParameters;
 import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiationEvent;
 import org.apache.ratis.thirdparty.io.netty.buffer.ByteBuf;
 import org.apache.ratis.thirdparty.io.netty.buffer.ByteBufUtil;
@@ -51,7 +49,8 @@ final class AcceptedChannel extends ByteToMessageDecoder {
   @Override
   protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
     if (in.getByte(in.readerIndex()) == NodeTls.HANDSHAKE_BYTE) {
-      SslHandler handshake = new SslHandler(engine());
+      SslHandler handshake =
+          new SslHandler(RaftTls.forGrpc(tls.context().createSSLEngine(), false));
       handshake.setHandshakeTimeoutMillis(NodeTls.HANDSHAKE_MS_MAX);
       context.pipeline().addAfter(context.name(), null, new Handshake());
       context.pipeline().replace(this, null, handshake);
@@ -70,16 +69,6 @@ final class AcceptedChannel extends ByteToMessageDecoder {
   private void begin(ChannelHandlerContext context) {
     context.pipeline().addAfter(context.name(), null, served);
     context.fireUserEventTriggered(BEGIN);
-  }
-
-  private SSLEngine engine() {
-    SSLEngine engine = tls.context().createSSLEngine();
-    engine.setUseClientMode(false);
-    SSLParameters parameters = engine.getSSLParameters();
-    parameters.setNeedClientAuth(true);
-    parameters.setApplicationProtocols(new String[] {RaftTls.HTTP_2});
-    engine.setSSLParameters(parameters);
-    return engine;
   }
 
   /** In HTTP/2's words, which gRPC shows at the other end. */

@@ -4,7 +4,6 @@ import io.sluice.common.net.NodeTls;
 import java.util.Arrays;
 import java.util.List;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSessionContext;
 import org.apache.ratis.thirdparty.io.netty.buffer.ByteBufAllocator;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
@@ -45,12 +44,7 @@ final class ConnectingContext extends SslContext {
 
   @Override
   public SSLEngine newEngine(ByteBufAllocator allocator, String host, int port) {
-    SSLEngine engine = tls.context().createSSLEngine(host, port);
-    engine.setUseClientMode(true);
-    SSLParameters parameters = engine.getSSLParameters();
-    parameters.setApplicationProtocols(new String[] {RaftTls.HTTP_2});
-    engine.setSSLParameters(parameters);
-    return engine;
+    return RaftTls.forGrpc(tls.context().createSSLEngine(host, port), true);
   }
 
   @Override

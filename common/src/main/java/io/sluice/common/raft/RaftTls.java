@@ -3,6 +3,8 @@ package io.sluice.common.raft;
 import io.sluice.common.net.NodeTls;
 import java.util.EnumSet;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.thirdparty.io.grpc.netty.GrpcHttp2ConnectionHandler;
 import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiator;
@@ -19,6 +21,16 @@ final class RaftTls implements GrpcServices.Customizer {
 
   RaftTls(NodeTls tls) {
     this.tls = tls;
+  }
+
+  /** Prepares an engine for either end of a connection that carries gRPC. */
+  static SSLEngine forGrpc(SSLEngine engine, boolean client) {
+    engine.setUseClientMode(client);
+    SSLParameters parameters = engine.getSSLParameters();
+    parameters.setNeedClientAuth(!client);
+    parameters.setApplicationProtocols(new String[] {HTTP_2});
+    engine.setSSLParameters(parameters);
+    return engine;
   }
 
   @Override
