@@ -364,7 +364,7 @@ public final class SyncSender implements AutoCloseable {
   }
 
   /** Makes the idle and the failing feeds of a running pipe connect now. */
-  synchronized void connectNow(long pipeNumber) {
+  public synchronized void connectNow(long pipeNumber) {
     PipeFeeds pipe = pipes.get(pipeNumber);
     if (pipe != null && pipe.running() && !resting) {
       pipe.all().forEach(Feed::run);
@@ -498,6 +498,22 @@ public final class SyncSender implements AutoCloseable {
               + " Compare or copy the data with queries instead");
     }
     pipe.terms().requireUnrestricted();
+    return questions(pipe, alsoAt);
+  }
+
+  /** Like {@link #compare}, for a few short questions, which no budget or schedule holds back. */
+  public ReceiverQuestions inquire(long pipeNumber) throws IOException {
+    return questions(existing(pipeNumber), List::of);
+  }
+
+  /** Returns a number that changes when the pipe's receiver has changed its TTLs or databases. */
+  public synchronized long retentionTag(long pipeNumber) {
+    PipeFeeds pipe = pipes.get(pipeNumber);
+    return pipe == null ? 0 : pipe.terms().retentionTag();
+  }
+
+  private ReceiverQuestions questions(PipeFeeds pipe, Supplier<List<HostPort>> alsoAt)
+      throws IOException {
     HostPort sink = pipe.sink();
     Supplier<List<HostPort>> addresses =
         () -> {

@@ -46,6 +46,7 @@ public final class CurrentTerms {
   private volatile TimePrecision precision = TimePrecision.MILLISECOND;
   private volatile SinkTerms terms;
   private volatile boolean iotdb;
+  private volatile long retentionTag;
   private volatile Consumer<BackupRounds> backupsAnnounced = rounds -> {};
   private volatile Optional<PipeDrops> drops = Optional.empty();
   private volatile Consumer<HostPort> openingIgnored = address -> {};
@@ -152,6 +153,15 @@ public final class CurrentTerms {
 
   public TimePrecision precision() {
     return precision;
+  }
+
+  void retentionTagged(long tag) {
+    retentionTag = tag;
+  }
+
+  /** Returns the tag that the receiver has last sent with the answer to a heartbeat, or 0. */
+  public long retentionTag() {
+    return retentionTag;
   }
 
   void sessionAccepted() {
