@@ -21,6 +21,9 @@ import org.slf4j.LoggerFactory;
 record DurableReplies(RaftServer server, RaftTransport transport) implements ServerInterceptor {
   private static final Logger LOG = LoggerFactory.getLogger(DurableReplies.class);
 
+  /** The ID of no request; those of Ratis are not negative. */
+  private static final long NO_CALL = -1;
+
   @Override
   public <Q, R> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
@@ -32,13 +35,26 @@ record DurableReplies(RaftServer server, RaftTransport transport) implements Ser
             if (reply instanceof RequestVoteReplyProto vote) {
               super.sendMessage((R) durable(vote));
             } else if (reply instanceof AppendEntriesReplyProto acknowledgement) {
-              super.sendMessage((R) durable(acknowledgement));
+              super.sendMessage((R) durable(anonymousIfRefused(acknowledgement)));
             } else {
               super.sendMessage(reply);
             }
           }
         },
         headers);
+  }
+
+  /**
+   * Ratis 3.3 renews a leader's lease with every reply that it can match to a request, even with
+   * one that denies its leadership (RATIS-2845). Such a reply therefore names no request. The
+   * leader still learns the later term from it.
+   */
+  private static AppendEntriesReplyProto anonymousIfRefused(AppendEntriesReplyProto reply) {
+    return reply.getResult() == AppendResult.NOT_LEADER
+        ? reply.toBuilder()
+            .setServerReply(reply.getServerReply().toBuilder().setCallId(NO_CALL))
+            .build()
+        : reply;
   }
 
   /** A node that forgot its vote could vote twice in one term. */

@@ -9,8 +9,12 @@ import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.protocol.exceptions.LeaderSteppingDownException;
 import org.apache.ratis.server.RaftServer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Transfers the leadership of a Raft group without blocking its writes for long.
@@ -20,6 +24,8 @@ import org.apache.ratis.server.RaftServer;
  * and has caught up. The transfer itself is limited to one election timeout.
  */
 public final class LeadershipTransfer {
+  private static final Logger LOG = LoggerFactory.getLogger(LeadershipTransfer.class);
+
   private static final long CATCH_UP_MS_MAX = 3_000;
   private static final long POLL_MS = 20;
 
@@ -37,6 +43,33 @@ public final class LeadershipTransfer {
     if (!group.getId().equals(follower)) {
       awaitCaughtUp(group, follower);
     }
+    return request(group, follower);
+  }
+
+  /**
+   * If a transfer fails at its very start, Ratis 3.3 keeps it pending and rejects all writes until
+   * the next election (RATIS-2834). The leader then steps down to cause one.
+   */
+  static RaftClientReply request(RaftServer.Division group, RaftPeerId follower)
+      throws IOException {
+    RaftClientReply reply = null;
+    try {
+      reply = transfer(group, follower);
+      return reply;
+    } catch (RuntimeException e) {
+      // Ratis throws this if the follower has no appender at that moment.
+      throw new IOException("leadership was not transferred to " + follower + ": " + e, e);
+    } finally {
+      if ((reply == null || !reply.isSuccess()) && isPending(group)) {
+        LOG.warn("{} steps down, because a failed transfer blocks its writes", group.getMemberId());
+        transfer(group, null);
+      }
+    }
+  }
+
+  /** Without a follower, the leader only steps down. */
+  private static RaftClientReply transfer(RaftServer.Division group, RaftPeerId follower)
+      throws IOException {
     return group
         .getRaftServer()
         .transferLeadership(
@@ -47,6 +80,31 @@ public final class LeadershipTransfer {
                 0,
                 follower,
                 group.properties().maxRpcTimeoutMs()));
+  }
+
+  /** Ratis reveals a pending transfer only to a write, so this sends one that cannot succeed. */
+  private static boolean isPending(RaftServer.Division group) {
+    var ifThereAreNoMembers =
+        SetConfigurationRequest.Arguments.newBuilder()
+            .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
+            .setServersInCurrentConf(List.of())
+            .setServersInNewConf(List.of(group.getPeer()))
+            .build();
+    try {
+      RaftClientReply reply =
+          group
+              .getRaftServer()
+              .setConfiguration(
+                  new SetConfigurationRequest(
+                      ClientId.randomId(),
+                      group.getId(),
+                      group.getMemberId().getGroupId(),
+                      0,
+                      ifThereAreNoMembers));
+      return reply.getException() instanceof LeaderSteppingDownException;
+    } catch (IOException e) {
+      return e instanceof LeaderSteppingDownException;
+    }
   }
 
   /** Also returns if this server is not the leader, which Ratis then reports. */

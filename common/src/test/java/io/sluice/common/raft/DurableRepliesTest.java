@@ -9,6 +9,7 @@ import io.sluice.common.raft.core.RaftStatus;
 import io.sluice.common.raft.log.Segment;
 import io.sluice.common.raft.log.VoteAndMembers;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,6 +26,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -195,6 +197,45 @@ class DurableRepliesTest {
                     .get(30, TimeUnit.SECONDS))
         .hasMessageContaining("is for moved");
     assertThat(voter.getDivision(id).getRaftLog().getNextIndex()).isZero();
+  }
+
+  @Test
+  void aRefusalCannotRenewTheLeaseOfADeposedLeader() throws Exception {
+    RaftServer leader = server("candidate", 150, false);
+    RaftServer voter = server("voter", 600_000, false);
+    found(leader, voter);
+    await().atMost(Duration.ofSeconds(30)).until(leader.getDivision(id).getInfo()::isLeaderReady);
+
+    var ofTermZero = appendFirstEntry(leader, peer(voter)).get(30, TimeUnit.SECONDS);
+
+    assertThat(ofTermZero.getResult()).isEqualTo(AppendResult.NOT_LEADER);
+    assertThat(ofTermZero.getTerm()).isPositive();
+    assertThat(ofTermZero.getServerReply().getCallId()).isNegative();
+  }
+
+  @Test
+  void aTransferThatFailsAtItsStartEndsTheTerm() throws Exception {
+    RaftServer.Division leader = elect().getDivision(id);
+    long term = leader.getInfo().getCurrentTerm();
+    assertThat(LeadershipTransfer.request(leader, RaftPeerId.valueOf("stranger")).isSuccess())
+        .isFalse();
+    assertThat(leader.getInfo().isLeader()).as("after a transfer that did not begin").isTrue();
+
+    // For a moment, this is the state of a leader that restarts the appender of a follower.
+    Object state = ((Optional<?>) call(call(leader, "getRole"), "getLeaderState")).orElseThrow();
+    Method stop = state.getClass().getDeclaredMethod("stopAndRemoveSenders", Predicate.class);
+    stop.setAccessible(true);
+    stop.invoke(state, (Predicate<Object>) _ -> true);
+
+    assertThatThrownBy(() -> LeadershipTransfer.request(leader, RaftPeerId.valueOf("voter")))
+        .isInstanceOf(IOException.class);
+    assertThat(leader.getInfo().isLeader() && leader.getInfo().getCurrentTerm() == term).isFalse();
+  }
+
+  private static Object call(Object target, String name) throws ReflectiveOperationException {
+    Method method = target.getClass().getDeclaredMethod(name);
+    method.setAccessible(true);
+    return method.invoke(target);
   }
 
   private CompletableFuture<AppendEntriesReplyProto> appendWhileDiskHangs(
