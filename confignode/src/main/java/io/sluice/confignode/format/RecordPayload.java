@@ -31,6 +31,7 @@ final class RecordPayload {
   private static final int DATABASE_TTL_SET = 15;
   private static final int TTL_RULE_SET = 70;
   private static final int TTL_RULE_GONE = 71;
+  private static final int DATABASE_TTL_SET_WITH_SOURCE = 72;
   private static final int REGION_IN_SHARED_LOG_SET = 27;
   private static final int FUNCTION_SET = 47;
   private static final int FUNCTION_GONE = 48;
@@ -51,8 +52,8 @@ final class RecordPayload {
       return DATA_NODE_SET;
     } else if (record instanceof MetadataRecord.DatabaseSet) {
       return DATABASE_SET;
-    } else if (record instanceof MetadataRecord.DatabaseTtlSet) {
-      return DATABASE_TTL_SET;
+    } else if (record instanceof MetadataRecord.DatabaseTtlSet set) {
+      return set.source().isEmpty() ? DATABASE_TTL_SET : DATABASE_TTL_SET_WITH_SOURCE;
     } else if (record instanceof MetadataRecord.TtlRuleSet) {
       return TTL_RULE_SET;
     } else if (record instanceof MetadataRecord.TtlRuleGone) {
@@ -183,6 +184,9 @@ final class RecordPayload {
     } else if (record instanceof MetadataRecord.DatabaseTtlSet set) {
       FieldBytes.writeText(out, set.database());
       out.writeLong(set.ttlMs());
+      if (!set.source().isEmpty()) {
+        FieldBytes.writeText(out, set.source());
+      }
     } else if (record instanceof MetadataRecord.TtlRuleSet set) {
       FieldBytes.writeText(out, set.path());
       out.writeLong(set.ttlMs());
@@ -333,7 +337,10 @@ final class RecordPayload {
       case TTL_RULE_SET -> new MetadataRecord.TtlRuleSet(FieldBytes.readText(in), in.readLong());
       case TTL_RULE_GONE -> new MetadataRecord.TtlRuleGone(FieldBytes.readText(in));
       case DATABASE_TTL_SET ->
-          new MetadataRecord.DatabaseTtlSet(FieldBytes.readText(in), in.readLong());
+          new MetadataRecord.DatabaseTtlSet(FieldBytes.readText(in), in.readLong(), "");
+      case DATABASE_TTL_SET_WITH_SOURCE ->
+          new MetadataRecord.DatabaseTtlSet(
+              FieldBytes.readText(in), in.readLong(), FieldBytes.readText(in));
       case FUNCTION_SET ->
           new MetadataRecord.FunctionSet(FieldBytes.readText(in), FieldBytes.readText(in));
       case FUNCTION_GONE -> new MetadataRecord.FunctionGone(FieldBytes.readText(in));

@@ -265,12 +265,13 @@ class RecordBytesTest {
   private static final List<MetadataRecord> TTL_RULES =
       List.of(
           new MetadataRecord.TtlRuleSet("root.a.**", 1_000),
-          new MetadataRecord.TtlRuleGone("root.a.d"));
+          new MetadataRecord.TtlRuleGone("root.a.d"),
+          new MetadataRecord.DatabaseTtlSet("root.a", 1_000, "root.*"));
 
   private static final List<MetadataRecord> TTLS =
       List.of(
-          new MetadataRecord.DatabaseTtlSet("root.温度", 86_400_000),
-          new MetadataRecord.DatabaseTtlSet("root.gone", Database.NO_TTL));
+          new MetadataRecord.DatabaseTtlSet("root.温度", 86_400_000, ""),
+          new MetadataRecord.DatabaseTtlSet("root.gone", Database.NO_TTL, ""));
 
   private static final List<MetadataRecord> PARTINGS =
       List.of(
@@ -879,7 +880,8 @@ class RecordBytesTest {
     assertThat(HexFormat.of().formatHex(proposal.toBytes()))
         .contains(
             "4601" + "00000009726f6f742e612e2a2a" + "00000000000003e8",
-            "4701" + "00000008726f6f742e612e64");
+            "4701" + "00000008726f6f742e612e64",
+            "4801" + "00000006726f6f742e61" + "00000000000003e8" + "00000006726f6f742e2a");
     assertThat(Proposal.fromBytes(ByteBuffer.wrap(proposal.toBytes()), "entry"))
         .isEqualTo(proposal);
   }

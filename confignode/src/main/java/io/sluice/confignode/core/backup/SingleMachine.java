@@ -58,7 +58,8 @@ public final class SingleMachine {
         1,
         database.regionIds(),
         database.createdAtMs(),
-        database.ttlMs());
+        database.ttlMs(),
+        database.ttlSource());
   }
 
   private static Region onNode(Region region, int node) {

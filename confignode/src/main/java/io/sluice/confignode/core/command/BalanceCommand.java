@@ -159,9 +159,7 @@ public sealed interface BalanceCommand extends Command {
         records.add(
             new MetadataRecord.DatabaseSet(
                 new Database(name, old.generation(), factor, old.regionIds(), old.createdAtMs())));
-        if (old.ttlMs() != Database.NO_TTL) {
-          records.add(new MetadataRecord.DatabaseTtlSet(name, old.ttlMs()));
-        }
+        old.ttlRecord().ifPresent(records::add);
         records.add(new MetadataRecord.DatabaseResizing(name, true));
       }
       return records;

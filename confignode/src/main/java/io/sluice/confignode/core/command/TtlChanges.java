@@ -11,11 +11,13 @@ import io.sluice.confignode.core.metadata.MetadataRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Decides the records of SET TTL and UNSET TTL (ADR 70). A statement changes the TTL of every
- * database that its path matches. If the path is a device or ends in {@code .**}, it also changes
- * the rule for that path.
+ * database that its path matches, unless a narrower or an overlapping path has set it. If the path
+ * is a device or ends in {@code .**}, it also changes the rule for that path.
  */
 final class TtlChanges {
   /** All rules are in every DataNode's catalog. */
@@ -32,17 +34,32 @@ final class TtlChanges {
    */
   static List<MetadataRecord> of(ClusterImage image, PathPattern path, long ttlMs)
       throws StatusException {
+    if (path.toString().length() > PATH_CHARS_MAX) {
+      throw new StatusException(
+          StatusCode.ILLEGAL_PATH,
+          "The path of a TTL can have at most %d characters".formatted(PATH_CHARS_MAX));
+    }
     long storedMs = ttlMs == DatabaseTtl.INF ? DatabaseTtl.FOREVER : ttlMs;
     List<Database> matching =
         image.databases().databases().values().stream()
             .filter(database -> path.matches(database.name()))
             .toList();
     List<MetadataRecord> records = new ArrayList<>();
-    matching.stream()
-        .filter(database -> database.ttlMs() != storedMs)
-        .filter(database -> storedMs == DatabaseTtl.FOREVER || !keptForever(image, database, path))
-        .forEach(
-            database -> records.add(new MetadataRecord.DatabaseTtlSet(database.name(), storedMs)));
+    for (Database database : matching) {
+      Optional<PathPattern> source = sourceOf(image, database);
+      MetadataRecord.DatabaseTtlSet next;
+      if (ttlMs == Database.NO_TTL) {
+        next = new MetadataRecord.DatabaseTtlSet(database.name(), ttlMs, "");
+      } else if (source.isEmpty() || source.get().includes(path)) {
+        next = ttlSet(image, database.name(), storedMs, path.toString());
+      } else {
+        // A source that was only derived is recorded now, because the rules are about to change.
+        next = ttlSet(image, database.name(), database.ttlMs(), source.get().toString());
+      }
+      if (next.ttlMs() != database.ttlMs() || !next.source().equals(database.ttlSource())) {
+        records.add(next);
+      }
+    }
 
     boolean isDatabase = !matching.isEmpty() && !path.hasWildcard();
     List<String> rules = rulePaths(image, path, isDatabase);
@@ -61,20 +78,29 @@ final class TtlChanges {
     return records;
   }
 
-  /** Returns whether an INF between a pattern and a database protects the database from it. */
-  private static boolean keptForever(ClusterImage image, Database database, PathPattern path) {
-    if (!path.hasWildcard() || !DatabaseTtl.isRule(path)) {
-      return false;
+  /**
+   * Returns the path that set the TTL of a database. If none is recorded, a TTL that equals the
+   * nearest rule above the database comes from that rule, and any other is the database's own.
+   */
+  private static Optional<PathPattern> sourceOf(ClusterImage image, Database database) {
+    if (!database.ttlSource().isEmpty()) {
+      return Optional.of(PathPattern.parse(database.ttlSource()));
     }
+    Map<String, Long> rules = image.databases().ttlRules();
     List<String> nodes = PathPattern.split(database.name());
-    for (int size = nodes.size() - 1; size >= path.nodes().size(); size--) {
-      Long ttlMs =
-          image.databases().ttlRules().get(String.join(".", nodes.subList(0, size)) + ".**");
-      if (ttlMs != null) {
-        return ttlMs == DatabaseTtl.FOREVER;
-      }
-    }
-    return false;
+    return IntStream.range(1, nodes.size())
+        .mapToObj(up -> String.join(".", nodes.subList(0, nodes.size() - up)) + ".**")
+        .filter(rules::containsKey)
+        .findFirst()
+        .filter(rule -> rules.get(rule) == database.ttlMs())
+        .or(() -> Optional.of(database.name()).filter(own -> database.ttlMs() != Database.NO_TTL))
+        .map(PathPattern::parse);
+  }
+
+  private static MetadataRecord.DatabaseTtlSet ttlSet(
+      ClusterImage image, String database, long ttlMs, String source) {
+    boolean recorded = image.featureLevel() >= Feature.TTL_SOURCES.level();
+    return new MetadataRecord.DatabaseTtlSet(database, ttlMs, recorded ? source : "");
   }
 
   /** Returns the records that give a new database its own TTL, or else the inherited one. */
@@ -91,7 +117,7 @@ final class TtlChanges {
       records.addAll(remove(image, List.of(name, name + ".**")));
     }
     if (ttlMs != Database.NO_TTL) {
-      records.add(new MetadataRecord.DatabaseTtlSet(name, ttlMs));
+      records.add(ttlSet(image, name, ttlMs, ownMs == Database.NO_TTL ? "" : name));
     }
     return records;
   }
@@ -114,11 +140,6 @@ final class TtlChanges {
           StatusCode.EXECUTE_ERROR,
           "The limit of %d TTL rules is reached. Replace rules for single devices by one for a path that ends in .**"
               .formatted(RULES_MAX));
-    }
-    if (paths.stream().anyMatch(path -> path.length() > PATH_CHARS_MAX)) {
-      throw new StatusException(
-          StatusCode.ILLEGAL_PATH,
-          "The path of a TTL can have at most %d characters".formatted(PATH_CHARS_MAX));
     }
     return paths.stream()
         .<MetadataRecord>map(path -> new MetadataRecord.TtlRuleSet(path, ttlMs))

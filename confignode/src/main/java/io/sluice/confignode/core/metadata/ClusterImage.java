@@ -100,11 +100,7 @@ public record ClusterImage(
     nodes.configNodes().values().forEach(n -> records.add(new MetadataRecord.ConfigNodeSet(n)));
     nodes.dataNodes().values().forEach(n -> records.add(new MetadataRecord.DataNodeSet(n)));
     databases.databases().values().forEach(d -> records.add(new MetadataRecord.DatabaseSet(d)));
-    for (Database database : databases.databases().values()) {
-      if (database.ttlMs() != Database.NO_TTL) {
-        records.add(new MetadataRecord.DatabaseTtlSet(database.name(), database.ttlMs()));
-      }
-    }
+    databases.databases().values().forEach(d -> d.ttlRecord().ifPresent(records::add));
     databases
         .ttlRules()
         .forEach((path, ms) -> records.add(new MetadataRecord.TtlRuleSet(path, ms)));

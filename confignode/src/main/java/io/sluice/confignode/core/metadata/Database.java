@@ -1,6 +1,7 @@
 package io.sluice.confignode.core.metadata;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A database and its regions.
@@ -8,6 +9,7 @@ import java.util.List;
  * @param generation tells a re-created database from the one before: it is higher
  * @param regionIds in dealing order: slot s belongs to {@code regionIds.get(s % size)}
  * @param ttlMs points older than this are not to be seen, {@link #NO_TTL} for ever
+ * @param ttlSource the path of the statement that set the TTL; empty if that is not recorded
  */
 public record Database(
     String name,
@@ -15,7 +17,8 @@ public record Database(
     int replicationFactor,
     List<Integer> regionIds,
     long createdAtMs,
-    long ttlMs) {
+    long ttlMs,
+    String ttlSource) {
   /** Of {@link #ttlMs}: points never expire. */
   public static final long NO_TTL = 0;
 
@@ -30,10 +33,18 @@ public record Database(
       int replicationFactor,
       List<Integer> regionIds,
       long createdAtMs) {
-    this(name, generation, replicationFactor, regionIds, createdAtMs, NO_TTL);
+    this(name, generation, replicationFactor, regionIds, createdAtMs, NO_TTL, "");
   }
 
-  Database withTtl(long changedMs) {
-    return new Database(name, generation, replicationFactor, regionIds, createdAtMs, changedMs);
+  /** Returns the record of the TTL, which the record of the database does not contain. */
+  public Optional<MetadataRecord> ttlRecord() {
+    return ttlMs == NO_TTL && ttlSource.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new MetadataRecord.DatabaseTtlSet(name, ttlMs, ttlSource));
+  }
+
+  Database withTtl(long changedMs, String source) {
+    return new Database(
+        name, generation, replicationFactor, regionIds, createdAtMs, changedMs, source);
   }
 }

@@ -56,12 +56,14 @@ public sealed interface MetadataRecord {
   /**
    * For how long a database's points are to be seen, {@link Database#NO_TTL} for ever. A database
    * that is new has none.
+   *
+   * @param source see {@link Database#ttlSource}
    */
-  record DatabaseTtlSet(String database, long ttlMs) implements MetadataRecord {
+  record DatabaseTtlSet(String database, long ttlMs, String source) implements MetadataRecord {
     @Override
     public ClusterImage replayOn(ClusterImage image) {
       Database now = image.databases().databases().get(database);
-      return now == null ? image : image.with(image.databases().with(now.withTtl(ttlMs)));
+      return now == null ? image : image.with(image.databases().with(now.withTtl(ttlMs, source)));
     }
   }
 

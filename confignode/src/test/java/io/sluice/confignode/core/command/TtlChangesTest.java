@@ -4,6 +4,7 @@ import static io.sluice.confignode.core.command.Images.after;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.common.feature.Feature;
 import io.sluice.common.ttl.DatabaseTtl;
 import io.sluice.confignode.core.command.DatabaseCommand.SetTtl;
 import io.sluice.confignode.core.metadata.ClusterImage;
@@ -16,6 +17,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TtlChangesTest {
@@ -35,12 +37,55 @@ class TtlChangesTest {
   @Test
   void aPatternSetsTheTtlOfItsPresentAndFutureDatabases() {
     ClusterImage set =
-        after(IMAGE, new SetTtl("root.a", 9), new SetTtl("root.**", 5), create("root.b"));
+        after(IMAGE, new SetTtl("root.**", 9), new SetTtl("root.**", 5), create("root.b"));
     assertThat(ttl(set, "root.a").databaseMs()).isEqualTo(5);
     assertThat(ttl(set, "root.b").databaseMs()).isEqualTo(5);
 
     ClusterImage unset = after(set, new SetTtl("root.**", 0), create("root.c"));
     assertThat(unset.databases().databases().values()).allMatch(one -> one.ttlMs() == 0);
+  }
+
+  /** Each history ends with the TTL of root.x.y. */
+  @ParameterizedTest
+  @CsvSource({
+    "root.x.y=9 root.**=5, 9",
+    "root.x.y=5 root.**=9, 5",
+    "root.**=9 root.x.y=9 root.**=5, 9",
+    "root.x.y=9 root.**=9 root.**=5, 9",
+    "root.x.y=9 root.*.y=5, 9",
+    "root.x.**=9 root.**=5, 9",
+    "root.*.y=9 root.**=5, 9",
+    "root.**=9 root.x.**=5, 5",
+    "root.*.y=9 root.*.y=5, 5",
+    "root.**=9 root.x.y=5, 5",
+    "root.x.y=9 root.x.y=0 root.**=5, 5",
+    "root.x.y=9 root.**=0, 0"
+  })
+  void aPatternReplacesOnlyTheTtlOfTheSameOrAWiderPath(String history, long ttlMs)
+      throws IOException {
+    ClusterImage image = upgraded(after(IMAGE, create("root.x.y")));
+    for (String step : history.split(" ")) {
+      String[] parts = step.split("=");
+      image = after(image, new SetTtl(parts[0], Long.parseLong(parts[1])));
+      image = SnapshotBytes.read(SnapshotBytes.of(image), "snapshot");
+    }
+    assertThat(ttl(image, "root.x.y").databaseMs()).isEqualTo(ttlMs);
+  }
+
+  @Test
+  void aTtlOfAnEarlierVersionIsTheDatabasesOwnUnlessARuleHasItsLength() {
+    ClusterImage old =
+        after(IMAGE, create("root.b"), new SetTtl("root.**", 7), new SetTtl("root.a", 9));
+    assertThat(old.databases().databases().values()).allMatch(one -> one.ttlSource().isEmpty());
+
+    ClusterImage set = after(upgraded(old), new SetTtl("root.**", 9), new SetTtl("root.**", 5));
+
+    assertThat(ttl(set, "root.a").databaseMs()).isEqualTo(9);
+    assertThat(ttl(set, "root.b").databaseMs()).isEqualTo(5);
+  }
+
+  private static ClusterImage upgraded(ClusterImage image) {
+    return image.replay(List.of(new MetadataRecord.FeatureLevelSet(Feature.TTL_SOURCES.level())));
   }
 
   @Test

@@ -50,8 +50,7 @@ public final class TtlStatements {
     PathPattern path = PathPattern.of(pattern);
     boolean rules = regions.features().supports(Feature.TTL_RULES);
     regions.refreshIfReachable();
-    List<DatabaseInfo> matching = databases(List.of(path));
-    if (matching.isEmpty() && DatabaseTtl.isRule(path) && ttlMs != NO_TTL) {
+    if (databases(List.of(path)).isEmpty() && DatabaseTtl.isRule(path) && ttlMs != NO_TTL) {
       regions.features().require(Feature.TTL_RULES);
     }
     long sentMs = ttlMs == DatabaseTtl.INF && !rules ? NO_TTL : ttlMs;
@@ -61,17 +60,18 @@ public final class TtlStatements {
       return new StatementResult.Done(
           "A receiver has set TTLs, which can take precedence. See SHOW RECEIVED SETTINGS and SHOW ALL TTL.");
     }
-    return new StatementResult.Done(
-        path.hasWildcard() && ttlMs != NO_TTL ? shortened(matching, ttlMs) : "");
+    return new StatementResult.Done(ttlMs == NO_TTL ? "" : noteOnKept(path, ttlMs));
   }
 
-  /** Warns users of later IoTDB versions, in which a pattern leaves a database's TTL in force. */
-  private static String shortened(List<DatabaseInfo> before, long ttlMs) {
-    List<DatabaseInfo> longer = before.stream().filter(info -> info.getTtlMs() > ttlMs).toList();
-    return longer.isEmpty()
+  /** Names the databases whose TTL a pattern has not replaced. */
+  private String noteOnKept(PathPattern path, long ttlMs) {
+    long storedMs = ttlMs == DatabaseTtl.INF ? DatabaseTtl.FOREVER : ttlMs;
+    List<DatabaseInfo> kept =
+        databases(List.of(path)).stream().filter(info -> info.getTtlMs() != storedMs).toList();
+    return kept.isEmpty()
         ? ""
-        : "This replaced the longer TTL of %d database(s), for example %d ms of %s."
-            .formatted(longer.size(), longer.get(0).getTtlMs(), longer.get(0).getName());
+        : "%d database(s) keep a TTL that was set for another path, for example %s. To change it, name the database, or run UNSET TTL first."
+            .formatted(kept.size(), kept.get(0).getName());
   }
 
   private List<DatabaseInfo> databases(List<PathPattern> patterns) {
