@@ -144,7 +144,9 @@ class SelectionIT {
     rows(cloud, "SELECT b FROM root.mill.d", "2");
     edge.run(narrow);
 
-    edge.run("DELETE DATABASE root.mill");
+    assertThat(edge.refusal("DELETE DATABASE root.mill")).contains("root.mill.d.c", "FORCE");
+    rows(edge, "SELECT c FROM root.mill.d", "1");
+    edge.run("DELETE DATABASE root.mill FORCE");
     assertThat(edgeNode.home().resolve("logs/standalone/node.log"))
         .content()
         .contains("1 quarantined series, such as root.mill.d.c");

@@ -66,7 +66,7 @@ final class PipeQuarantine {
     };
   }
 
-  private static boolean rejoined(QuarantinedRange part, PipeDetail detail) {
+  static boolean rejoined(QuarantinedRange part, PipeDetail detail) {
     return !part.series().held()
         && !part.dropped()
         && detail.isSetFeed()

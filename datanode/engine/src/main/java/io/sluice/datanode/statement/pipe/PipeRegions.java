@@ -66,8 +66,12 @@ public final class PipeRegions {
   }
 
   RegionAccess access(PipeDetail detail) throws StatusException {
+    return access(regions, detail);
+  }
+
+  static RegionAccess access(ClusterRegions regions, PipeDetail detail) throws StatusException {
     for (RegionAccess region : regions.regions(detail.getDatabase())) {
-      if (region.id().equals(id(detail.getRegion()))) {
+      if (region.id().equals(id(regions, detail.getRegion()))) {
         return region;
       }
     }
@@ -77,7 +81,7 @@ public final class PipeRegions {
   }
 
   /** The region's UUID; null if it is unknown here. */
-  private UUID id(int region) {
+  private static UUID id(ClusterRegions regions, int region) {
     return regions.catalog().getRegions().stream()
         .filter(info -> info.getId() == region)
         .map(info -> UUID.fromString(info.getUuid()))

@@ -14,6 +14,7 @@ import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
+import io.sluice.datanode.statement.pipe.QuarantineLoss;
 import io.sluice.datanode.write.SeriesTypes;
 import io.sluice.datanode.write.WriteOutcome;
 import io.sluice.sql.expression.Attribute;
@@ -238,7 +239,7 @@ public final class DatabaseStatements {
       }
       matching.forEach(database -> names.add(database.getName()));
     }
-    String warning = new QuarantineLoss(regions, configNode).warning(names);
+    String warning = new QuarantineLoss(regions, configNode).check(names, force);
     try {
       RemoteFailure.check(configNode.call(node -> node.deleteDatabases(List.copyOf(names), force)));
       if (!warning.isEmpty()) {
