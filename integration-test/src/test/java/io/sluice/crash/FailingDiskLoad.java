@@ -107,7 +107,7 @@ final class FailingDiskLoad {
             "INSERT INTO %s.d(time, s) VALUES (1, 1), (2, 2)",
             "FLUSH",
             "DELETE FROM %s.d.s WHERE time = 1",
-            "SET TTL TO %s 1000",
+            "SET TTL TO %s 1000ms",
             "DELETE DATABASE %s")) {
       attempt(sql -> sql.run(statement.replace("%s", database)));
     }

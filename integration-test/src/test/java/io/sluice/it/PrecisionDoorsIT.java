@@ -264,7 +264,7 @@ class PrecisionDoorsIT {
     sql.run("DELETE FROM root.p.cli.v");
     sluice("import", csv.toString());
     assertThat(sql.points(query)).isEqualTo(points);
-    sql.run("DELETE FROM root.p.cli.v", "LOAD '" + tsFile + "'");
+    sql.run("DELETE FROM root.p.cli.v", "LOAD '" + tsFile + "' ONSUCCESS=delete");
     assertThat(sql.points(query)).isEqualTo(points);
     assertThat(tsFile).doesNotExist();
   }

@@ -47,6 +47,13 @@ final class BoundedLexer extends SqlLexer {
     if (isNumber(token) && token.getStopIndex() - token.getStartIndex() >= NUMBER_CHARS_MAX) {
       throw refusal(token, "a number has more than " + NUMBER_CHARS_MAX + " characters");
     }
+    if (token.getType() == MINUS && _input.LA(1) == '-') {
+      throw refusal(
+          token, "-- is ambiguous here. Put a blank after it for a comment, or between the signs");
+    }
+    if (token.getType() == SLASH && _input.LA(1) == '*') {
+      throw refusal(token, "the comment is not closed. To divide by a pattern, write / *");
+    }
     if (token.getType() == RPAREN && depth > 0) {
       depth--;
     }

@@ -1,6 +1,7 @@
 package io.sluice.sql;
 
 import io.sluice.sql.grammar.SqlLexer;
+import io.sluice.sql.refusal.ParseRefusal;
 import java.util.Set;
 import org.antlr.v4.runtime.CharStream;
 import org.antlr.v4.runtime.CharStreams;
@@ -40,7 +41,7 @@ final class Products {
       int star = text.indexOf('*');
       if (star == 0 && OPERANDS.contains(before)) {
         cut(word, 1, SqlLexer.STAR);
-      } else if (star > 0 && (star < text.length() - 1 || operandFollows())) {
+      } else if (star > 0 && (star < text.length() - 1 || operandFollows(word))) {
         cut(word, star, typeOf(text.substring(0, star)));
       }
     }
@@ -49,18 +50,27 @@ final class Products {
   }
 
   /**
-   * Whether an operand follows a star that ends a word. A sign belongs to the operand that it
-   * touches: {@code s1* -2} multiplies, {@code s1* - 2} takes 2 from many series.
+   * Whether an operand touches the star that ends a word: {@code s1*-2} multiplies, and {@code s1*
+   * - 2} takes 2 from many series. The form {@code s1* -2} can mean both, and is rejected.
    */
-  private boolean operandFollows() {
+  private boolean operandFollows(Token word) {
     CharStream text = lexer.getInputStream();
     int at = 1;
-    while (text.LA(at) == ' ') {
+    while (isBlank(text.LA(at))) {
       at++;
     }
-    int sign = text.LA(at);
-    return text.LA(1) == '('
-        || (sign == '-' || sign == '+') && !Character.isWhitespace(text.LA(at + 1));
+    boolean sign = text.LA(at) == '-' || text.LA(at) == '+';
+    if (sign && at > 1 && !isBlank(text.LA(at + 1))) {
+      throw ParseRefusal.ofWord(
+          word.getLine(),
+          word.getCharPositionInLine(),
+          "the star is ambiguous. Put a blank before it to multiply, or after the sign for a pattern");
+    }
+    return at == 1 && (sign || text.LA(1) == '(' || text.LA(1) == '`');
+  }
+
+  private static boolean isBlank(int c) {
+    return Character.isWhitespace(c) || c == '\u00A0';
   }
 
   private void cut(CommonToken word, int length, int type) {

@@ -31,7 +31,7 @@ public final class QueryText {
 
   /** Reads a statement that {@link SqlParser} has accepted. */
   public static QueryText of(String sql) {
-    CharStream chars = CharStreams.fromString(sql);
+    CharStream chars = CharStreams.fromString(SqlComments.blank(sql));
     var line = new StringBuilder();
     int end = 0;
     for (Token token : new BoundedLexer(chars).getAllTokens()) {

@@ -51,7 +51,8 @@ public final class SqlParser {
    * Puts parentheses around the condition with which a text begins, so that it keeps its meaning
    * after {@code AND}. Other clauses may follow it.
    */
-  public static String encloseCondition(String text) throws SqlException {
+  public static String encloseCondition(String commented) throws SqlException {
+    String text = SqlComments.blank(commented);
     CharStream chars = CharStreams.fromString(text);
     try {
       Token last =
@@ -68,7 +69,7 @@ public final class SqlParser {
 
   /** Splits a script at the semicolons outside quotes. */
   public static List<String> split(String script) throws SqlException {
-    CharStream text = CharStreams.fromString(script);
+    CharStream text = CharStreams.fromString(SqlComments.blank(script));
     var lexer = new BoundedLexer(text);
     List<String> statements = new ArrayList<>();
     try {
@@ -126,11 +127,13 @@ public final class SqlParser {
   }
 
   /** Like {@link #parse}, and also returns the note on the statement. */
-  public static ParsedStatement read(String sql, TimeBase base, Instant now) throws SqlException {
-    if (sql.length() > STATEMENT_CHARS_MAX) {
+  public static ParsedStatement read(String commented, TimeBase base, Instant now)
+      throws SqlException {
+    if (commented.length() > STATEMENT_CHARS_MAX) {
       throw SqlException.syntax(
           1, 0, "a statement has at most " + STATEMENT_CHARS_MAX + " characters");
     }
+    String sql = SqlComments.blank(commented);
     TimeContext moment = TimeContext.at(base, now);
     try {
       return parse(sql, moment, PredictionMode.SLL, null);

@@ -22,6 +22,7 @@ class BrokenTextTest {
   private static final ZoneId ZONE = ZoneId.of("Europe/Berlin");
   private static final Path GOLDEN = Path.of("src/test/resources/golden");
   private static final int RANDOM_TEXTS = Integer.getInteger("seeds", 20_000);
+  private static final long SEED = Long.getLong("seed", new Random().nextLong());
 
   @Test
   void statementsCutShort() throws IOException {
@@ -36,19 +37,19 @@ class BrokenTextTest {
   @Test
   void statementsWithRandomChanges() throws IOException {
     List<String> statements = statements();
-    long seed = new Random().nextLong();
-    Random random = new Random(seed);
+    Random random = new Random(SEED);
     for (int i = 0; i < RANDOM_TEXTS; i++) {
       StringBuilder text = new StringBuilder(pick(statements, random));
       for (int change = random.nextInt(4); change >= 0; change--) {
         int at = random.nextInt(text.length() + 1);
-        switch (random.nextInt(3)) {
+        switch (random.nextInt(4)) {
+          case 2 -> text.insert(at, pick(List.of("--", "/*", "*/", "*", "\n", "'"), random));
           case 0 -> text.insert(at, (char) random.nextInt(random.nextBoolean() ? 128 : 65536));
           case 1 -> text.delete(at, Math.min(text.length(), at + random.nextInt(5)));
           default -> text.insert(at, pick(List.of(pick(statements, random).split(" ")), random));
         }
       }
-      parse(text.toString(), seed);
+      parse(text.toString());
     }
   }
 
@@ -56,14 +57,13 @@ class BrokenTextTest {
   void randomWordsAndCharacters() throws IOException {
     List<String> words = new ArrayList<>();
     statements().forEach(sql -> words.addAll(List.of(sql.split("(?<=\\W)|(?=\\W)"))));
-    long seed = new Random().nextLong();
-    Random random = new Random(seed);
+    Random random = new Random(SEED);
     for (int i = 0; i < RANDOM_TEXTS; i++) {
       StringBuilder text = new StringBuilder(random.nextBoolean() ? "select " : "");
       for (int word = random.nextInt(20); word > 0; word--) {
         text.append(pick(words, random)).append(random.nextBoolean() ? " " : "");
       }
-      parse(text.toString(), seed);
+      parse(text.toString());
     }
   }
 
@@ -82,13 +82,11 @@ class BrokenTextTest {
   }
 
   private static void parse(String sql) {
-    parse(sql, 0);
-  }
-
-  private static void parse(String sql, long seed) {
     try {
       assertThat(SqlParser.parse(sql, new TimeBase(ZONE, TimePrecision.MILLISECOND), Instant.EPOCH))
           .isNotNull();
+      // A script must see the same single statement.
+      assertThat(SqlParser.split(sql + "\n;")).as("-Dseed=%d: %s", SEED, sql).hasSize(1);
     } catch (SqlException refusal) {
       assertThat(refusal.code())
           .as(sql)
@@ -102,7 +100,7 @@ class BrokenTextTest {
         assertThat(refusal.getMessage()).as(sql).containsPattern("line \\d+:\\d+ ");
       }
     } catch (RuntimeException | StackOverflowError bug) {
-      throw new AssertionError("seed " + seed + ", text: " + sql, bug);
+      throw new AssertionError("-Dseed=" + SEED + ", text: " + sql, bug);
     }
   }
 }

@@ -49,6 +49,11 @@ public final class StatementSplitter {
 
   /** What is left when the input ends without a {@code ;}: the last statement, or nothing. */
   public Optional<StatementText> finish() {
+    if (mode == Mode.BLOCK_COMMENT) {
+      // The comment may have swallowed a condition, so the server must reject the statement.
+      append('/', true);
+      append('*', true);
+    }
     mode = Mode.PLAIN;
     return take();
   }

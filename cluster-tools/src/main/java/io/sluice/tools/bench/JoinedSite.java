@@ -71,7 +71,7 @@ final class JoinedSite implements AutoCloseable {
         // Otherwise nothing would expire during the first hour.
         edge.set("dn_clock_steady_time_in_ms", "0");
       }
-      String ttl = ttlSeconds > 0 ? " WITH TTL=" + 1_000L * ttlSeconds : "";
+      String ttl = ttlSeconds > 0 ? " WITH TTL=" + ttlSeconds + "s" : "";
       for (String database : load.databases()) {
         client.execute("CREATE DATABASE root." + database + ttl);
       }

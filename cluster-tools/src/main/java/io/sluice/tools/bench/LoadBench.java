@@ -76,7 +76,7 @@ final class LoadBench implements Callable<Integer> {
       try (BenchClient client = BenchClient.of(cluster)) {
         double cpuBefore = cluster.cpuSeconds();
         long startNs = System.nanoTime();
-        client.execute("LOAD '" + data + "' ONSUCCESS=none");
+        client.execute("LOAD '" + data + "'");
         double seconds = Figures.secondsSince(startNs);
         double cpuSeconds = cluster.cpuSeconds() - cpuBefore;
 

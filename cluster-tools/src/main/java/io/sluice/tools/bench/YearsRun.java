@@ -115,7 +115,8 @@ final class YearsRun {
             "SET TTL TO "
                 + StreamingFleet.database(i)
                 + " "
-                + (System.currentTimeMillis() - cutoffMs));
+                + (System.currentTimeMillis() - cutoffMs)
+                + "ms");
       }
     }
   }

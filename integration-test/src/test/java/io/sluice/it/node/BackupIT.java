@@ -56,7 +56,7 @@ class BackupIT {
         insert("idle", 1),
         insert("kept", 1),
         "SET TTL TO root.idle 9000000000000",
-        "SET TTL TO root.idle.x.** 5000",
+        "SET TTL TO root.idle.x.** 5000ms",
         "GRANT READ_DATA ON root.idle.** TO USER operator WITH GRANT OPTION",
         "CREATE PIPESINK cloud AS IoTDB (ip='127.0.0.1', port=" + cloud.port("dn_rpc_port") + ")",
         "CREATE PIPE p TO cloud WITH SyncDelOp=true",

@@ -87,7 +87,7 @@ class LostCloudIT {
         edge,
         "ALTER PIPESINK cloud (heartbeat_interval_seconds=1)",
         "CREATE DATABASE root.plant",
-        "SET TTL TO root.plant 1000");
+        "SET TTL TO root.plant 1000ms");
     writeExpired(1);
     cloud.awaitColumn(POINTS, "Time", "1");
     assertEdgeKeepsItsFile();

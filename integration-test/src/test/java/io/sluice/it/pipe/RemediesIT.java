@@ -58,7 +58,7 @@ class RemediesIT {
         edge,
         "ALTER PIPESINK cloud (heartbeat_interval_seconds=1, managed_selection='root.**')",
         "CREATE DATABASE root.plant",
-        "SET TTL TO root.plant 1000");
+        "SET TTL TO root.plant 1000ms");
   }
 
   @Test

@@ -16,24 +16,19 @@ final class LoadBuilder {
   private String database;
   private boolean verified = true;
   private Conversion conversion = Conversion.ALIGNMENT;
-  private Boolean deleted;
+  private boolean deleted;
   private boolean skipsTables;
   private boolean detached;
 
   private LoadBuilder() {}
 
-  /** Each form has the defaults of the IoTDB version that introduced it. */
+  /** Each form converts as the IoTDB version that introduced it does. */
   static LoadFiles load(SqlGrammar.LoadFilesContext context) {
     LoadBuilder load = new LoadBuilder();
     List<Attribute> attributes = Words.attributes(context.attribute());
-    if (context.STRING().size() > 1) {
-      // These are data directories on separate disks, which may not look like an installation.
-      load.deleted = false;
-    }
     if (context.WITH() == null) {
       attributes.forEach(load::option);
     } else {
-      load.deleted = false;
       load.conversion = Conversion.ALIGNMENT_AND_TYPES;
       attributes.forEach(load::attribute);
     }

@@ -1,6 +1,5 @@
 package io.sluice.sql.builder;
 
-import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.TimeRange;
 import io.sluice.sql.grammar.SqlGrammar;
 import io.sluice.sql.refusal.ParseRefusal;
@@ -20,9 +19,9 @@ import io.sluice.sql.statement.Statement;
 import io.sluice.sql.statement.TaskStatement;
 import io.sluice.sql.statement.TtlStatement;
 import io.sluice.sql.statement.UserStatement;
-import io.sluice.sql.time.DurationText;
 import io.sluice.sql.time.TimeContext;
 import java.util.List;
+import org.antlr.v4.runtime.tree.Trees;
 
 /** The record for a statement's tree: one method per alternative of rule {@code statement}. */
 public final class StatementBuilder extends ClusterBuilder {
@@ -47,19 +46,19 @@ public final class StatementBuilder extends ClusterBuilder {
   @Override
   public Statement visitCreateDatabase(SqlGrammar.CreateDatabaseContext context) {
     return new DatabaseStatement.Create(
-        Words.exact(context.path()), Words.attributes(context.attribute()));
+        Words.exact(context.path()), TtlText.resolved(Words.attributes(context.attribute())));
   }
 
   @Override
   public Statement visitSetStorageGroup(SqlGrammar.SetStorageGroupContext context) {
     return new DatabaseStatement.Create(
-        Words.exact(context.path()), Words.attributes(context.attribute()));
+        Words.exact(context.path()), TtlText.resolved(Words.attributes(context.attribute())));
   }
 
   @Override
   public Statement visitAlterDatabase(SqlGrammar.AlterDatabaseContext context) {
     return new DatabaseStatement.Alter(
-        Words.pattern(context.path()), Words.attributes(context.attribute()));
+        Words.pattern(context.path()), TtlText.resolved(Words.attributes(context.attribute())));
   }
 
   @Override
@@ -95,13 +94,8 @@ public final class StatementBuilder extends ClusterBuilder {
     if (context.INF() != null) {
       return new TtlStatement.Set(Words.pattern(context.path()), Long.MAX_VALUE);
     }
-    String amount =
-        context.INT() != null ? context.INT().getText() + "ms" : context.DURATION().getText();
-    long ttlMs = DurationText.shift(0, false, amount, TimeBase.UTC_MS);
-    if (ttlMs <= 0) {
-      throw ParseRefusal.semantic("TTL must be more than 0 ms");
-    }
-    return new TtlStatement.Set(Words.pattern(context.path()), ttlMs);
+    String length = (context.INT() != null ? context.INT() : context.DURATION()).getText();
+    return new TtlStatement.Set(Words.pattern(context.path()), TtlText.milliseconds(length));
   }
 
   @Override
@@ -200,7 +194,10 @@ public final class StatementBuilder extends ClusterBuilder {
               : "Only one range of time can stand in the WHERE of a DELETE: "
                   + ParseRefusal.textOf(context.condition()));
     }
-    return new DeleteData(Words.patterns(context.path()), where.times());
+    return new DeleteData(
+        Words.patterns(context.path()),
+        where.times(),
+        !Trees.findAllTokenNodes(context, SqlGrammar.INT).isEmpty());
   }
 
   @Override

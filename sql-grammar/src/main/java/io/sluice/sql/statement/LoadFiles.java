@@ -10,7 +10,7 @@ import java.util.List;
  * @param databaseLevel nodes below root in the name of a new database; null if not given
  * @param database the name of the database to create for devices below it; null if not given
  * @param verified whether a conflict of types fails the statement before anything is written
- * @param deleted whether a file is deleted once it is loaded; null if not given
+ * @param deleted whether a file is deleted once it is loaded
  * @param skipsTables whether files of IoTDB's table model are skipped instead of rejected
  * @param detached whether the statement returns before the files are loaded
  */
@@ -20,7 +20,7 @@ public record LoadFiles(
     String database,
     boolean verified,
     Conversion conversion,
-    Boolean deleted,
+    boolean deleted,
     boolean skipsTables,
     boolean detached)
     implements Statement {

@@ -26,7 +26,10 @@ record LoadPoints(WritePoints write) implements Operation {
     WriteBatch batch = write.newBatch(driver);
     Path file = driver.deployment().folder().resolve("step-" + driver.step() + ".tsfile");
     writeFile(file, batch);
-    write.atEdge(driver, batch, client -> client.execute("LOAD '" + file.toAbsolutePath() + "'"));
+    write.atEdge(
+        driver,
+        batch,
+        client -> client.execute("LOAD '" + file.toAbsolutePath() + "' ONSUCCESS=delete"));
   }
 
   private static void writeFile(Path file, WriteBatch batch) throws IOException {

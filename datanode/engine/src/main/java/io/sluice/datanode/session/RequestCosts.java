@@ -122,8 +122,6 @@ final class RequestCosts {
         bytes += VALUE_BYTES + LITERAL_BYTES;
       } else if (c == '(') {
         bytes += ROW_BYTES - VALUE_BYTES - LITERAL_BYTES;
-      } else if (c == '-' && sql.startsWith("--", i)) {
-        quote = '\n';
       }
     }
     return bytes + (long) sql.length() * charBytes * (TEXT_COPIES + 1);

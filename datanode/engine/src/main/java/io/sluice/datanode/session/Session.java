@@ -22,6 +22,7 @@ import io.sluice.datanode.statement.schema.LegalPath;
 import io.sluice.datanode.statement.sender.ReceiptLedger;
 import io.sluice.datanode.write.WriteOutcome;
 import io.sluice.sql.ParsedStatement;
+import io.sluice.sql.SqlComments;
 import io.sluice.sql.SqlParser;
 import io.sluice.sql.statement.Select;
 import io.sluice.sql.statement.SelectInto;
@@ -140,7 +141,8 @@ public final class Session implements AutoCloseable {
    * @param timeoutMs limit for this call and all reads of the cursor together; zero or less for
    *     none
    */
-  public Result execute(String sql, long timeoutMs) throws StatusException {
+  public Result execute(String statement, long timeoutMs) throws StatusException {
+    String sql = withoutComments(statement);
     try (HeapBudget.Lease lease = heap.lease()) {
       lease.add(cost(sql));
       return run(() -> sql, timeoutMs, memory -> plan(sql, context(memory)));
@@ -180,11 +182,16 @@ public final class Session implements AutoCloseable {
   }
 
   /** Parses a statement without executing it, and throws if it is malformed. */
-  public void checkSyntax(String sql) throws StatusException {
+  public void checkSyntax(String statement) throws StatusException {
+    String sql = withoutComments(statement);
     try (HeapBudget.Lease lease = heap.lease()) {
       lease.add(cost(sql));
       services.statements().parse(sql, new StatementContext(account.name(), zone));
     }
+  }
+
+  private static String withoutComments(String sql) {
+    return sql == null ? null : SqlComments.blank(sql);
   }
 
   /** The parser rejects a missing or overlong statement before it builds anything. */
@@ -232,7 +239,8 @@ public final class Session implements AutoCloseable {
    *
    * @return one outcome for each statement, in order
    */
-  public List<WriteOutcome> executeBatch(List<String> sqls) throws StatusException {
+  public List<WriteOutcome> executeBatch(List<String> statements) throws StatusException {
+    List<String> sqls = statements.stream().map(Session::withoutComments).toList();
     List<WriteOutcome> outcomes;
     try (QueryMemory.Share memory = services.memory().share();
         HeapBudget.Lease lease = heap.lease()) {

@@ -105,6 +105,13 @@ public final class SessionSchema {
     return outcomes;
   }
 
+  /** Like {@link #deleteData}, but first rejects bounds that are probably in another unit. */
+  public void deleteCheckedRange(List<String> paths, TimeRange times) throws StatusException {
+    List<PathPattern> patterns = distinctPatterns(paths);
+    authorize(Operation.DELETE_POINTS, patterns).schema().rejectMistakenBounds(patterns, times);
+    deleteData(paths, times);
+  }
+
   /** Deletes the points of the matching series in a time range. */
   public void deleteData(List<String> paths, TimeRange times) throws StatusException {
     List<PathPattern> patterns = distinctPatterns(paths);

@@ -39,7 +39,6 @@ import io.sluice.datanode.statement.pipe.ReceivedPipes;
 import io.sluice.datanode.statement.pipe.SinkMove;
 import io.sluice.datanode.statement.running.QueryStatements;
 import io.sluice.datanode.statement.running.RunningQueries;
-import io.sluice.datanode.statement.schema.DateAsNumber;
 import io.sluice.datanode.statement.schema.QuotaStatements;
 import io.sluice.datanode.statement.sender.JoinStatements;
 import io.sluice.datanode.statement.sender.ProblemStatements;
@@ -333,7 +332,9 @@ public final class StatementExecutor {
     }
     if (statement instanceof DeleteData delete) {
       List<PathPattern> series = delete.patterns().stream().map(PathPattern::of).toList();
-      DateAsNumber.reject(regions, series, delete.times());
+      if (delete.numeric()) {
+        view.schema().rejectMistakenBounds(series, delete.times());
+      }
       view.schema().deleteData(series, delete.times());
       return new StatementResult.Done(continuousQueries.noteOnDeletion(series, delete.times()));
     }

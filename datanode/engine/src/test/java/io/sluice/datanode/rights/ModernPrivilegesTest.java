@@ -94,8 +94,8 @@ class ModernPrivilegesTest {
     as("ann", "CREATE TIMESERIES root.a.d.u INT32");
     as("ann", "ALTER TIMESERIES root.a.d.u ADD TAGS k=v");
     as("ann", "DROP TIMESERIES root.a.d.u");
-    as("ann", "SET TTL TO root.a 5");
-    lacks("SET TTL TO root.b 5", "WRITE_SCHEMA on root.b.**");
+    as("ann", "SET TTL TO root.a 5ms");
+    lacks("SET TTL TO root.b 5ms", "WRITE_SCHEMA on root.b.**");
     lacks("INSERT INTO root.a.d(time, s) VALUES (2, 1)", "WRITE_DATA");
     lacks("DELETE FROM root.a.d.s", "WRITE_DATA");
   }

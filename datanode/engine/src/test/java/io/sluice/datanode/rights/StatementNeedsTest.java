@@ -26,11 +26,11 @@ class StatementNeedsTest {
   private static final List<String> NEEDS =
       List.of(
           "CREATE DATABASE root.a | CREATE_DATABASE on root.a",
-          "ALTER DATABASE root.a WITH TTL=5 | CREATE_DATABASE on root.a",
+          "ALTER DATABASE root.a WITH TTL=5ms | CREATE_DATABASE on root.a",
           "DROP DATABASE root.a, root.b.** | DELETE_DATABASE on root.a",
           "SHOW DATABASES | READ_TIMESERIES on root.**",
           "COUNT DATABASES root.a | READ_TIMESERIES on root.a",
-          "SET TTL TO root.a 5 | CREATE_DATABASE on root.a",
+          "SET TTL TO root.a 5ms | CREATE_DATABASE on root.a",
           "UNSET TTL TO root.a | CREATE_DATABASE on root.a",
           "SHOW ALL TTL | READ_TIMESERIES on root.**",
           "CREATE TIMESERIES root.a.d.s INT32 | CREATE_TIMESERIES on root.a.d.s",

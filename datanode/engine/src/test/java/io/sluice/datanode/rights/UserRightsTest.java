@@ -112,7 +112,7 @@ class UserRightsTest {
   @Test
   void databasesComeAndGoWithoutBeingRead() throws Exception {
     cluster.grant("ann", "root.*", CREATE_DATABASE, DELETE_DATABASE);
-    as("ann", "CREATE DATABASE root.x WITH TTL=5");
+    as("ann", "CREATE DATABASE root.x WITH TTL=5ms");
     as("ann", "DROP DATABASE root.x, root.b");
     assertThat(cluster.databases.keySet()).containsExactly("root.a");
     assertThat(refusal("CREATE DATABASE root.x.y")).startsWith("803");

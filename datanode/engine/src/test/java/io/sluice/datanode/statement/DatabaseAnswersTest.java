@@ -47,7 +47,7 @@ class DatabaseAnswersTest extends ExecutedStatements {
   void aDatabaseIsMadeWithItsTimeToLive() throws Exception {
     run("CREATE DATABASE root.a WITH TTL=86400000, DATA_REPLICATION_FACTOR=1");
     cluster.configNode.olderRelease = true;
-    run("create database root.b with ttl=5", "ALTER DATABASE root.a WITH TTL=7");
+    run("create database root.b with ttl=5ms", "ALTER DATABASE root.a WITH TTL=7ms");
     assertThat(ask("SHOW ALL TTL"))
         .isEqualTo(
             """
@@ -57,7 +57,7 @@ class DatabaseAnswersTest extends ExecutedStatements {
             """);
     cluster.configNode.refusesTtl = true;
     refused(
-        "create database root.c with ttl=5",
+        "create database root.c with ttl=5ms",
         "301: Database root.c was created, but has no TTL yet; use SET TTL: not now");
   }
 
@@ -65,12 +65,12 @@ class DatabaseAnswersTest extends ExecutedStatements {
   @CsvSource(
       delimiter = '|',
       value = {
-        "CREATE DATABASE root.x WITH TTL=0|701: TTL=0 is not a positive integer",
-        "CREATE DATABASE root.x WITH TTL=1d|701: TTL=1d is not a positive integer",
+        "CREATE DATABASE root.x WITH TTL=0|701: TTL must be more than 0 ms",
+        "CREATE DATABASE root.x WITH TTL=x|701: TTL=x is not a positive integer",
         "CREATE DATABASE root.x WITH DATA_REGION_GROUP_NUM=0|701: DATA_REGION_GROUP_NUM=0 is not a positive integer",
-        "ALTER DATABASE root.a WITH TTL=1, TIME_PARTITION_INTERVAL=3"
+        "ALTER DATABASE root.a WITH TTL=1ms, TIME_PARTITION_INTERVAL=3"
             + "|300: TIME_PARTITION_INTERVAL of a database cannot be altered, only its TTL and DATA_REPLICATION_FACTOR",
-        "ALTER DATABASE root.nosuch WITH TTL=1|500: Path [root.nosuch] does not exist"
+        "ALTER DATABASE root.nosuch WITH TTL=1ms|500: Path [root.nosuch] does not exist"
       })
   void attributesThatMeanNothingHereAreRefused(String sql, String answer) throws Exception {
     run("CREATE DATABASE root.a");
@@ -81,16 +81,16 @@ class DatabaseAnswersTest extends ExecutedStatements {
   @Test
   void attributesOfLaterVersionsAreAccepted() throws Exception {
     run(
-        "CREATE DATABASE root.a WITH TTL=5, TIME_PARTITION_INTERVAL=2592000000, DATA_REGION_GROUP_NUM=2",
+        "CREATE DATABASE root.a WITH TTL=5ms, TIME_PARTITION_INTERVAL=2592000000, DATA_REGION_GROUP_NUM=2",
         "ALTER DATABASE root.a WITH SCHEMA_REGION_GROUP_NUM=3");
     assertThat(ask("SHOW ALL TTL").replace(" ", "")).isEqualTo("|Database|TTL|\n|root.a|5|\n");
   }
 
   @Test
   void aTtlOfADeviceNeedsAnUpgradedCluster() throws Exception {
-    run("CREATE DATABASE root.a WITH TTL=5");
+    run("CREATE DATABASE root.a WITH TTL=5ms");
     cluster.features = new ClusterFeatures(2, List.of());
-    refused("SET TTL TO root.a.d 5", "300: " + cluster.features.rejection(Feature.TTL_RULES));
+    refused("SET TTL TO root.a.d 5ms", "300: " + cluster.features.rejection(Feature.TTL_RULES));
     run("SET TTL TO root.a INF");
     assertThat(ask("SHOW ALL TTL")).contains("null");
   }
@@ -117,7 +117,7 @@ class DatabaseAnswersTest extends ExecutedStatements {
             |   root.ship|   null|
             |root.vehicle|3600000|
             """);
-    run("set ttl to root.vehicle 1000");
+    run("set ttl to root.vehicle 1000ms");
     assertThat(ask("show ttl on root.vehicle, root.nosuch"))
         .isEqualTo(
             """
@@ -131,7 +131,7 @@ class DatabaseAnswersTest extends ExecutedStatements {
             |    Database| TTL|
             |root.vehicle|null|
             """);
-    refused("SET TTL TO root.nosuch 1000", "500: Path [root.nosuch] does not exist");
+    refused("SET TTL TO root.nosuch 1000ms", "500: Path [root.nosuch] does not exist");
     refused("UNSET TTL TO root.nosuch", "500: Path [root.nosuch] does not exist");
   }
 

@@ -137,7 +137,7 @@ public final class SeriesRestore implements AutoCloseable {
     if (ttlMs != DatabaseTtl.FOREVER
         && regions.cutoffs(name).ttl().databaseMs() == DatabaseTtl.FOREVER) {
       notes.add(
-          "The database had a TTL in the backup. To set it again, run SET TTL TO %s %d."
+          "The database had a TTL in the backup. To set it again, run SET TTL TO %s %dms."
               .formatted(name, ttlMs));
     }
   }

@@ -105,7 +105,7 @@ public final class FileLoads {
     sources.requireUnchanged();
 
     String warning = warningOfCoarserUnit(check.times(), regions.precision());
-    if (Objects.requireNonNullElse(statement.deleted(), !installation && warning.isEmpty())) {
+    if (statement.deleted()) {
       for (Path path : files) {
         if (points.storedAllOf(path)) {
           delete(path, deletions);
@@ -113,11 +113,7 @@ public final class FileLoads {
       }
     }
     points.requireComplete();
-    String summary =
-        sources.summary(points.writtenPoints())
-            + (installation && statement.deleted() == null
-                ? " The files were kept, because they belong to an IoTDB installation."
-                : "");
+    String summary = sources.summary(points.writtenPoints());
     return new Report(warning.isEmpty() ? summary : summary + " " + warning, warning);
   }
 

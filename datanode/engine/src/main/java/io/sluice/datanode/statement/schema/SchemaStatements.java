@@ -254,6 +254,12 @@ public final class SchemaStatements {
     }
   }
 
+  /** Checks a deletion whose bounds a client has given as numbers; see {@link MistakenBounds}. */
+  public void rejectMistakenBounds(List<PathPattern> patterns, TimeRange times)
+      throws StatusException {
+    MistakenBounds.reject(regions, patterns, times);
+  }
+
   /**
    * Deletes the points of the matching series in a range; no match is no error.
    *

@@ -44,7 +44,7 @@ class FileLoadsTest {
   }
 
   private void load(Path path, String options) throws StatusException {
-    execute("load '" + path + "' sglevel=2 " + options);
+    execute("load '" + path + "' sglevel=2 onsuccess=delete " + options);
   }
 
   private String ask(String sql) throws StatusException {
@@ -96,6 +96,13 @@ class FileLoadsTest {
     assertThat(ask("show devices")).contains("|root.p.x.a|false|", "|root.p.y.b|true|");
     assertThat(cluster.databases).containsOnlyKeys("root.p.x", "root.p.y");
     assertThat(Files.walk(folder).filter(Files::isRegularFile)).isEmpty();
+  }
+
+  @Test
+  void filesAreKeptByDefault() throws Exception {
+    execute("load '" + folder + "'");
+    assertThat(ask("select count(n) from root.p.y.b")).endsWith("|9|");
+    assertThat(folder.resolve("other.tsfile")).exists();
   }
 
   /** They would be looked for below the folder that the node was started in, and then deleted. */

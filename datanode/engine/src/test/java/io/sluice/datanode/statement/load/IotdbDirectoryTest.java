@@ -81,7 +81,7 @@ class IotdbDirectoryTest {
     assertThat(node.points()).containsExactly(DEVICE + ".s|1|10");
     assertThat(node.cluster.databases).containsOnlyKeys("root.site.a");
     assertThat(filesIn(home)).isEqualTo(files);
-    assertThat(summary).contains("Loaded 1 points from 1 file.", "The files were kept");
+    assertThat(summary).contains("Loaded 1 points from 1 file.");
     assertThat(PrintedTable.of((StatementResult.Rows) node.execute("SHOW TASKS")))
         .contains("FINISHED", summary);
   }
@@ -95,6 +95,7 @@ class IotdbDirectoryTest {
     load(otherDisk.resolve("data"), "");
 
     assertThat(file).exists();
+    assertThat(node.cluster.databases).containsOnlyKeys("root.site.a");
   }
 
   @Test

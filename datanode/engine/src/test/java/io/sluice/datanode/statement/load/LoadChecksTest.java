@@ -104,7 +104,7 @@ class LoadChecksTest {
     Path partly = write("1", number("a", 1, 1), number("b", 1, 2), number("c", 1, 3));
     write("2", number("d", 1, 4));
 
-    assertThatThrownBy(() -> node.load(directory, "VERIFY=false"))
+    assertThatThrownBy(() -> node.load(directory, "VERIFY=false onsuccess=delete"))
         .isInstanceOfSatisfying(
             StatusException.class, e -> assertThat(e.code()).isEqualTo(StatusCode.METADATA_ERROR))
         .hasMessageContainingAll(

@@ -31,7 +31,7 @@ final class LoadFixture {
     execute("LOAD '" + path + "' " + options);
   }
 
-  /** Returns the statement {@code LOAD 'path'}. */
+  /** Returns the statement {@code LOAD 'path' ONSUCCESS=delete}. */
   static LoadFiles statement(Path path) {
     return new LoadFiles(
         List.of(path.toString()),
@@ -39,7 +39,7 @@ final class LoadFixture {
         null,
         true,
         LoadFiles.Conversion.ALIGNMENT,
-        null,
+        true,
         false,
         false);
   }

@@ -331,7 +331,7 @@ final class ClientRpcHandler implements IClientRPCService.Iface {
     return guard.action(
         "deleteData",
         req.sessionId,
-        () -> schema().deleteData(req.paths, new TimeRange(req.startTime, req.endTime)));
+        () -> schema().deleteCheckedRange(req.paths, new TimeRange(req.startTime, req.endTime)));
   }
 
   // ------------------------------------------------------------ schema

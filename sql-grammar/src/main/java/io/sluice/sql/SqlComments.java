@@ -1,0 +1,64 @@
+package io.sluice.sql;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Replaces the comments of SQL by blanks, so that no later step needs to know them. */
+public final class SqlComments {
+  /**
+   * Two minus signs that a program may have meant as a subtraction of a negative operand: {@code
+   * a--b} and {@code a --1}. They are left for the lexer, which rejects them.
+   */
+  private static final Pattern DOUBLE_MINUS =
+      Pattern.compile("(?<=[\\p{L}\\p{N}_`)*])--[\\p{L}_`(]|--\\.?\\d");
+
+  private SqlComments() {}
+
+  /**
+   * Returns the text without its comments, and with every other character at its line and column. A
+   * comment that is not closed stays.
+   */
+  public static String blank(String sql) {
+    if (!sql.contains("--") && !sql.contains("/*")) {
+      return sql;
+    }
+    char[] text = sql.toCharArray();
+    Matcher doubleMinus = DOUBLE_MINUS.matcher(sql).useTransparentBounds(true);
+    boolean operandMayPrecede = false;
+    int at = 0;
+    while (at >= 0 && at < text.length) {
+      char c = text[at];
+      if (sql.startsWith("/*", at)) {
+        at = blank(text, at, after(sql, "*/", at + 2));
+      } else if (sql.startsWith("--", at)
+          && !(operandMayPrecede && doubleMinus.region(at, text.length).lookingAt())) {
+        at = blank(text, at, endOfLine(text, at));
+      } else {
+        operandMayPrecede = Character.isWhitespace(c) ? operandMayPrecede && c != '\n' : c != ';';
+        at = c == '\'' || c == '"' || c == '`' ? after(sql, String.valueOf(c), at + 1) : at + 1;
+      }
+    }
+    return new String(text);
+  }
+
+  /** Returns the index after the next {@code mark}, or -1 if there is none. */
+  private static int after(String sql, String mark, int from) {
+    int index = sql.indexOf(mark, from);
+    return index < 0 ? -1 : index + mark.length();
+  }
+
+  private static int endOfLine(char[] text, int from) {
+    int end = from;
+    while (end < text.length && text[end] != '\n' && text[end] != '\r') {
+      end++;
+    }
+    return end;
+  }
+
+  private static int blank(char[] text, int from, int end) {
+    for (int i = from; i < end; i++) {
+      text[i] = text[i] == '\n' ? '\n' : ' ';
+    }
+    return end;
+  }
+}
