@@ -144,6 +144,14 @@ public final class Parameters {
           "false",
           AT_LOAD_CONFIGURATION,
           "At the cloud, whether all senders and joins must wait. restore --closed sets it as SET CONFIGURATION does, which overrides this file.");
+  public static final Parameter<String> SYNC_CONFIRMED_COPY =
+      listed(
+          "sync_confirmed_copy",
+          COMMON,
+          Parameter.text("the name of a copy, or any"),
+          "",
+          AT_LOAD_CONFIGURATION,
+          "At an edge that waits as a copy, its name from the problem UNCONFIRMED_COPY. This confirms that it replaces the original. With any, the edge never waits.");
   public static final Parameter<Boolean> NEW_USERS_HAVE_ALL_PRIVILEGES =
       listed(
           "new_users_have_all_privileges",

@@ -26,6 +26,12 @@ public enum ProblemCode {
       InCause.NONE,
       30,
       "Find the peer in SHOW SENDERS. Switch it off or admit it. If it is a clone, run sluice new-identity on it."),
+  UNCONFIRMED_COPY(
+      Origin.PIPE,
+      Severity.CRITICAL,
+      InCause.LABELLED,
+      10,
+      "Confirm the copy with one of the statements in the text, or run sluice new-identity on it. It keeps its readings meanwhile."),
   PIPE_STOPPED(
       Origin.OBSERVER,
       Severity.CRITICAL,
@@ -552,6 +558,7 @@ public enum ProblemCode {
         SILENT,
         REFUSED,
         PIPE_STOPPED,
+        UNCONFIRMED_COPY,
         CONFLICT,
         SERIES_WAITING,
         SOURCE,

@@ -44,7 +44,7 @@ final class Retirement {
     Map<Site, TrackedSender> newestBySite = new HashMap<>();
     ToLongFunction<TrackedSender> appearedMs = row -> firstContactMs.get(row.profile().clusterId());
     for (TrackedSender row : rows) {
-      if (!row.retired() && row.status() != Pipe.Status.DROP) {
+      if (!row.retired() && row.status() != Pipe.Status.DROP && !row.profile().isWaitingCopy()) {
         UUID cluster = row.profile().clusterId();
         newestPipes.merge(cluster, row, Retirement::newer);
         if (row.status() == Pipe.Status.RUNNING && isChosen(row.profile().clusterName())) {
@@ -74,10 +74,14 @@ final class Retirement {
     return one.profile().pipeNumber() > other.profile().pipeNumber() ? one : other;
   }
 
-  /** A drop is never reported if, for example, the pipe's credentials were revoked before it. */
+  /**
+   * A drop is never reported if, for example, the pipe's credentials were revoked before it. Nor
+   * does a waiting copy report that it was switched off or got a new identity.
+   */
   private static boolean givesWayTo(TrackedSender row, TrackedSender newest) {
     return newest != null
         && (row.status() == Pipe.Status.DROP
+            || (row.state() == Sender.State.SILENT && row.profile().isWaitingCopy())
             || (row.state() == Sender.State.SILENT
                 && newest.profile().pipeNumber() > row.profile().pipeNumber()
                 && newest.firstContactMs() > row.lastContactMs()));

@@ -188,7 +188,10 @@ final class SenderDirectives {
     for (SenderInfo row : rows) {
       Sender sender =
           senders.get(Sender.key(row.getPipe().getClusterId(), row.getPipe().getName()));
-      if (row.isSetStatus() && sender != null && isActive(sender)) {
+      if (row.isSetStatus()
+          && sender != null
+          && isActive(sender)
+          && !sender.profile().isWaitingCopy()) {
         row.setManagement(managed(sender, nowMs).columns());
       }
     }

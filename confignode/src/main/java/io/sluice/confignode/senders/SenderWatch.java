@@ -33,7 +33,11 @@ import java.util.stream.Stream;
 final class SenderWatch {
   private static final String EVERYTHING = "root.**";
   private static final Set<ProblemCode> PAUSES =
-      Set.of(ProblemCode.SCHEDULED_PAUSE, ProblemCode.PAUSED, ProblemCode.BUDGET_USED);
+      Set.of(
+          ProblemCode.SCHEDULED_PAUSE,
+          ProblemCode.PAUSED,
+          ProblemCode.BUDGET_USED,
+          ProblemCode.UNCONFIRMED_COPY);
 
   private final String sender;
   private final BacklogTrend trend = new BacklogTrend();

@@ -14,6 +14,7 @@ import io.sluice.common.rpc.SenderState;
 import io.sluice.common.rpc.SendersReport;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.PipeSelection;
+import io.sluice.common.sync.WaitingCopy;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.ManagementBytes;
 import io.sluice.common.sync.manage.Outcome;
@@ -98,11 +99,22 @@ class SenderDirectivesTest {
   private List<Directive> heartbeat(String name, Outcome.State state, Directive... reported) {
     var outcomes =
         new Outcomes(Stream.of(reported).map(one -> Outcome.of(one, state, "")).toList());
-    var status = new SenderStatus("root.**", Map.of(), outcomes, nowMs, 0);
+    return heartbeat(name, "p", 1, new SenderStatus("root.**", Map.of(), outcomes, nowMs, 0));
+  }
+
+  private List<Directive> heartbeatOf(WaitingCopy copy) {
+    return heartbeat(
+        "site1",
+        copy.name(),
+        copy.pipeNumber(),
+        new SenderStatus("root.**", Map.of("managed_kinds", "start_pipe"), Outcomes.NONE, 0, 0));
+  }
+
+  private List<Directive> heartbeat(String name, String pipe, long number, SenderStatus status) {
     SenderContact contact =
         new SenderContact(
                 name,
-                new SenderPipe(clusterOf(name).toString(), name, "p", 1, 1, "", 30),
+                new SenderPipe(clusterOf(name).toString(), name, pipe, number, 1, "", 30),
                 new SenderPeer("", name, "", version),
                 PipeStatus.RUNNING,
                 true)
@@ -130,6 +142,46 @@ class SenderDirectivesTest {
     assertThat(heartbeat("site1", forOne)).containsExactly(again);
     alter("*", List.of("linger_ms"));
     assertThat(heartbeat("site1", forOne)).isEmpty();
+  }
+
+  @Test
+  void aWaitingCopyGetsOnlyTheRequestsThatNameIt() throws StatusException {
+    version = "0.7.0";
+    var copy = new WaitingCopy(1, "");
+    var other = new WaitingCopy(-1, "");
+    var start = new Directive.Request(0, "ann", Directive.Kind.START, PipeSelection.ALL);
+    heartbeatOf(copy);
+    heartbeatOf(other);
+    heartbeat(
+        "site1",
+        "p",
+        1,
+        new SenderStatus("root.**", Map.of("managed_kinds", "start_pipe"), Outcomes.NONE, 0, 0));
+
+    set("*", "1");
+    direct("*", start);
+    direct("site1", start);
+    assertThat(heartbeatOf(copy)).isEmpty();
+
+    ManagementCommand.Ask named =
+        directives.ask(new SenderScope("site1", copy.name()), start, nowMs);
+    decide(named);
+    assertThat(heartbeatOf(copy)).containsExactly(named.request());
+    assertThat(heartbeatOf(other)).isEmpty();
+  }
+
+  @Test
+  void onlyTheOriginalStaysListedWhenItAndItsCopyAreSilent() {
+    heartbeat("site1");
+    heartbeatOf(new WaitingCopy(1, ""));
+    table.advance(nowMs);
+    assertThat(table.snapshot().values()).hasSize(2).noneMatch(row -> row.retired());
+
+    table.advance(nowMs + DAY_MS);
+    assertThat(table.snapshot().values())
+        .filteredOn(row -> !row.retired())
+        .extracting(row -> row.profile().pipe())
+        .containsExactly("p");
   }
 
   @Test

@@ -52,6 +52,8 @@ import io.sluice.datanode.pipe.PipeService;
 import io.sluice.datanode.pipe.ProcessReporter;
 import io.sluice.datanode.pipe.SenderReporter;
 import io.sluice.datanode.pipe.TsFileTools;
+import io.sluice.datanode.pipe.copy.CopyCheck;
+import io.sluice.datanode.pipe.copy.FingerprintReader;
 import io.sluice.datanode.problem.RestartWatch;
 import io.sluice.datanode.provision.Provisioning;
 import io.sluice.datanode.provision.ProvisioningException;
@@ -247,7 +249,10 @@ public final class DataNode implements AutoCloseable {
     }
   }
 
-  /** Receivers manage a cluster through its DataNode with the lowest ID. */
+  /**
+   * Receivers manage a cluster through its DataNode with the lowest ID. A waiting copy does not
+   * carry out the directives that the original had stored.
+   */
   private void acceptManagement(Engine engine, PipeService pipes, BackgroundTasks tasks) {
     var ports =
         new ManagementAgent.Ports(
@@ -256,8 +261,9 @@ public final class DataNode implements AutoCloseable {
             engine.directives(cluster.catalog, Path.of(System.getProperty("sluice.logs", "logs"))),
             tasks,
             () ->
-                cluster.catalog.catalog().getDataNodes().stream()
-                    .noneMatch(other -> other.getId() < cluster.nodeId()),
+                pipes.sender().waiting().isEmpty()
+                    && cluster.catalog.catalog().getDataNodes().stream()
+                        .noneMatch(other -> other.getId() < cluster.nodeId()),
             regions.disk::freeBytes,
             () -> Optional.ofNullable(node.certificates.watched().expiresAt()));
     Path file = node.settings.folder(Parameters.DN_SYNC_DIR).resolve("agendas");
@@ -265,6 +271,7 @@ public final class DataNode implements AutoCloseable {
   }
 
   private PipeService startPipes(SendingUsers senders) throws IOException {
+    Path system = node.settings.folder(Parameters.DN_SYSTEM_DIR);
     PipeService pipes =
         resources.add(
             new PipeService(
@@ -278,7 +285,12 @@ public final class DataNode implements AutoCloseable {
                     new TsFileSealer(SealOptions.DEFAULT)),
                 senders,
                 regions.expiry,
+                new CopyCheck(
+                    system,
+                    FingerprintReader.SYSTEM.of(system),
+                    cluster.joined.pipes().getPipesSize() > 0),
                 node.clock));
+    pipes.confirmCopyNamed(node.settings.get(Parameters.SYNC_CONFIRMED_COPY));
     pipes.backlog().limit(NodeOptions.backlog(node.settings));
     pipes.backlog().dropOnlyIf(() -> regions.all.features().supports(Feature.DROP_OLDEST));
     pipes

@@ -24,6 +24,7 @@ record PipeReload(PipeService pipes, NodeCertificates certificates)
     }
     if (!dryRun) {
       pipes.reload(rules, fresh.get(Parameters.SYNC_RETRIES_MAX));
+      pipes.confirmCopyNamed(fresh.get(Parameters.SYNC_CONFIRMED_COPY));
       pipes.backlog().limit(NodeOptions.backlog(fresh));
     }
   }

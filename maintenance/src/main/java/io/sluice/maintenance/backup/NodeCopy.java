@@ -7,6 +7,7 @@ import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
 import io.sluice.common.file.UuidDirectories;
 import io.sluice.common.raft.log.LiveLog.Position;
+import io.sluice.common.sync.WaitingCopy;
 import io.sluice.confignode.raft.StoredMetadata;
 import io.sluice.maintenance.home.IdentityFile;
 import io.sluice.maintenance.home.NodeHome;
@@ -182,12 +183,17 @@ final class NodeCopy {
   /** Copies the small files of a directory, each of which the node replaces atomically. */
   private void copyStateFiles(Path directory, String name) throws IOException {
     // Without sparkplug.current, a restored node knows that it may have missed births.
-    // It may also have other mount points, and it reserves its own disk space.
+    // It may also have other mount points and hardware, and it reserves its own disk space.
     Predicate<String> durable =
         file ->
             !file.endsWith("lock")
                 && !file.endsWith(".new")
-                && !List.of("sparkplug.current", "mount-points", "reserve").contains(file);
+                && !List.of(
+                        "sparkplug.current",
+                        "mount-points",
+                        "reserve",
+                        WaitingCopy.FINGERPRINT_FILE)
+                    .contains(file);
     files.putAll(copier.copyDirectory(directory, name, durable));
   }
 

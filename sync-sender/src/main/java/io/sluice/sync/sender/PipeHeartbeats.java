@@ -9,6 +9,7 @@ import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.sync.BackupRounds;
 import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.sync.PipeCondition.State;
+import io.sluice.common.sync.WaitingCopy;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.SenderStatus;
@@ -67,6 +68,7 @@ final class PipeHeartbeats {
   private String clusterName;
 
   private String version;
+  private Runnable confirmCopy = () -> {};
 
   private volatile NodeProblems problems = new NodeProblems();
   private volatile Optional<NodeReadings> readings = Optional.empty();
@@ -105,6 +107,16 @@ final class PipeHeartbeats {
 
   void reportBackupsTo(BackupListener listener) {
     backups = listener;
+  }
+
+  /** Sets what runs when a receiver confirms this node as a waiting copy. */
+  void confirmBy(Runnable confirm) {
+    confirmCopy = confirm;
+  }
+
+  /** Opens the regular links. Those of the waiting copy report its end, and then close. */
+  void confirmed() {
+    pipes.values().forEach(MonitoredPipe::connect);
   }
 
   /** Follows a pipe that was started, stopped or altered. */
@@ -199,6 +211,37 @@ final class PipeHeartbeats {
       if (clusterName == null) {
         return;
       }
+      link = sender.waiting().map(this::linkOfCopy).orElseGet(this::regularLink);
+      link.start();
+    }
+
+    private HeartbeatLink linkOfCopy(WaitingCopy copy) {
+      var introduction =
+          new Frame.Introduction(
+              regions.clusterId(),
+              clusterName,
+              version,
+              copy.name(),
+              copy.pipeNumber(),
+              spec.createdAtMs(),
+              "",
+              spec.terms().heartbeatInterval());
+      var content =
+          new CopyHeartbeats(
+              copy.finding(regions.clusterId()),
+              () -> dropped || sender.waiting().isEmpty(),
+              confirmCopy);
+      return new HeartbeatLink(
+          introduction,
+          sink(spec),
+          sender.termsOfCopy(spec),
+          receivers,
+          content,
+          runtime.nextLoop(),
+          clock);
+    }
+
+    private HeartbeatLink regularLink() {
       devices =
           readings.map(
               stored -> stored.watchFor(spec.number(), spec.scope().selection().patterns()));
@@ -213,10 +256,8 @@ final class PipeHeartbeats {
               spec.createdAtMs(),
               prefix.isNone() ? "" : prefix.toString(),
               spec.terms().heartbeatInterval());
-      link =
-          new HeartbeatLink(
-              introduction, sink(spec), terms, receivers, this, runtime.nextLoop(), clock);
-      link.start();
+      return new HeartbeatLink(
+          introduction, sink(spec), terms, receivers, this, runtime.nextLoop(), clock);
     }
 
     void disconnect() {

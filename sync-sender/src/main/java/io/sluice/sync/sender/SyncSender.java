@@ -1,13 +1,16 @@
 package io.sluice.sync.sender;
 
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.device.NodeReadings;
 import io.sluice.common.node.NodeProblems;
+import io.sluice.common.problem.Finding;
 import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.sync.PipeScope;
+import io.sluice.common.sync.WaitingCopy;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
@@ -99,6 +102,7 @@ public final class SyncSender implements AutoCloseable {
   /** Why this sender must not connect to any sink. */
   private volatile Optional<String> isolation = Optional.empty();
 
+  private volatile Optional<WaitingCopy> waiting = Optional.empty();
   private Optional<OwnProcess> process = Optional.empty();
   private SyncSenderOptions options;
   private LongConsumer told = pipeNumber -> {};
@@ -226,7 +230,7 @@ public final class SyncSender implements AutoCloseable {
     return pipe;
   }
 
-  private PipeFeeds newFeeds(PipeSpec spec) {
+  private CurrentTerms newTerms(PipeSpec spec, ChannelFactory<Channel> sockets) {
     CurrentTerms terms =
         new CurrentTerms(
             spec.terms(),
@@ -235,10 +239,22 @@ public final class SyncSender implements AutoCloseable {
             schedulers.computeIfAbsent(spec.sinkName(), name -> new LinkScheduler()),
             contexts,
             handshakes,
-            this::newSocket);
-
-    terms.repeat(new PipeDrops(regions.clusterId(), spec.number(), spec.scope().prefix(), drops));
+            sockets);
     terms.announce(regions.precision());
+    return terms;
+  }
+
+  /**
+   * Returns terms for the heartbeats of a waiting copy, which are its only connections. They name
+   * no process, so that they cannot displace the original, and they repeat no drops.
+   */
+  synchronized CurrentTerms termsOfCopy(PipeSpec spec) {
+    return newTerms(spec, () -> socketUnless(isolation));
+  }
+
+  private PipeFeeds newFeeds(PipeSpec spec) {
+    CurrentTerms terms = newTerms(spec, this::newSocket);
+    terms.repeat(new PipeDrops(regions.clusterId(), spec.number(), spec.scope().prefix(), drops));
     process.ifPresent(terms::identifyAs);
     var sink = new HostPort(spec.host(), spec.port());
     var iotdb =
@@ -275,7 +291,7 @@ public final class SyncSender implements AutoCloseable {
     heartbeats.drop(spec.number());
     findings.remove(spec.number());
     dropNotices.begin(pipe);
-    dropNotices.follow(led());
+    dropNotices.follow(waiting.isEmpty() ? led() : List.of());
     collectRunning();
   }
 
@@ -398,6 +414,36 @@ public final class SyncSender implements AutoCloseable {
     }
   }
 
+  /**
+   * Sends nothing but the heartbeats of a copy until {@link #endWaiting}. Call before the first
+   * pipe is known.
+   *
+   * @param confirm runs when a receiver has confirmed the copy; may do I/O
+   */
+  public synchronized void waitAs(WaitingCopy copy, Runnable confirm) {
+    waiting = Optional.of(copy);
+    heartbeats.confirmBy(() -> runUnlessClosing(confirm));
+    LOG.warn("The pipes wait: {}", copy.finding(regions.clusterId()).text());
+  }
+
+  /** Lets the pipes of a waiting copy continue. Idempotent. */
+  public synchronized void endWaiting() {
+    if (waiting.isPresent()) {
+      waiting = Optional.empty();
+      heartbeats.confirmed();
+      followRegions();
+    }
+  }
+
+  /** Returns the copy as which this node waits. Does not block. */
+  public Optional<WaitingCopy> waiting() {
+    return waiting;
+  }
+
+  private Optional<Finding> whyWaiting() {
+    return waiting.map(copy -> copy.finding(regions.clusterId()));
+  }
+
   /** The worst of the pipe's feeds; NORMAL for a pipe that does not run here. */
   public synchronized Health health(long pipeNumber) {
     PipeFeeds pipe = pipes.get(pipeNumber);
@@ -412,7 +458,11 @@ public final class SyncSender implements AutoCloseable {
     PipeFeeds pipe = pipes.get(pipeNumber);
     return pipe == null || !pipe.running()
         ? Health.NORMAL
-        : heartbeats.health(pipeNumber).and(finding(pipeNumber));
+        : whyWaiting()
+            .map(why -> new Health(Health.Level.ERROR, List.of(why)))
+            .orElse(Health.NORMAL)
+            .and(heartbeats.health(pipeNumber))
+            .and(finding(pipeNumber));
   }
 
   /**
@@ -578,7 +628,11 @@ public final class SyncSender implements AutoCloseable {
   }
 
   private Channel newSocket() {
-    return isolation.<Channel>map(RefusingSocket::new).orElseGet(runtime::newSocket);
+    return socketUnless(isolation.or(() -> whyWaiting().map(Finding::text)));
+  }
+
+  private Channel socketUnless(Optional<String> obstacle) {
+    return obstacle.<Channel>map(RefusingSocket::new).orElseGet(runtime::newSocket);
   }
 
   private CurrentTerms anonymous(SinkTarget target) {
@@ -629,12 +683,13 @@ public final class SyncSender implements AutoCloseable {
 
   private synchronized void followRegions() {
     Map<UUID, SourceRegion> led = new HashMap<>();
-    if (!resting) {
+    boolean sends = !resting && waiting.isEmpty();
+    if (sends) {
       led().forEach(region -> led.put(region.id(), region));
     }
     pipes.values().forEach(pipe -> pipe.follow(led));
     pipes.values().forEach(pipe -> pipe.terms().retainRegions(led.keySet()));
-    if (!resting) {
+    if (sends) {
       dropNotices.follow(led.values());
     }
     collectRunning();

@@ -1,5 +1,6 @@
 package io.sluice.confignode.core.metadata;
 
+import io.sluice.common.sync.WaitingCopy;
 import java.util.UUID;
 
 /**
@@ -37,7 +38,12 @@ public record Sender(
       long pipeNumber,
       long pipeCreatedAtMs,
       String prefix,
-      int heartbeatIntervalSeconds) {}
+      int heartbeatIntervalSeconds) {
+    /** Returns whether this is no pipe, but stands for a {@link WaitingCopy} of the sender. */
+    public boolean isWaitingCopy() {
+      return WaitingCopy.hasPipeNumber(pipeNumber);
+    }
+  }
 
   /** The other end of the latest connection. */
   public record Peer(String address, String user, String certificate, String version) {}

@@ -54,9 +54,12 @@ public record SenderScope(String senders, String pipe, long knownAtMs) {
                         : "0123456789abcdefABCDEF".indexOf(text.charAt(at)) >= 0);
   }
 
-  /** Returns whether the scope names this pipe of a sender, whenever that has appeared. */
+  /**
+   * Returns whether the scope names this pipe of a sender, whenever that has appeared. A waiting
+   * copy must be named, so that no statement for the original or the fleet confirms it.
+   */
   public boolean includes(Sender.Profile sender) {
-    return (pipe.isEmpty() || pipe.equals(sender.pipe()))
+    return ((pipe.isEmpty() && !sender.isWaitingCopy()) || pipe.equals(sender.pipe()))
         && (new NamePattern(senders).matches(sender.clusterName())
             || senders.equals(sender.clusterId().toString()));
   }

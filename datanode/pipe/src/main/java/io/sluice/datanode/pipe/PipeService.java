@@ -10,6 +10,7 @@ import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.catalog.Expiry;
 import io.sluice.datanode.internal.server.PipeControl;
 import io.sluice.datanode.membership.ConfigNodeClient;
+import io.sluice.datanode.pipe.copy.CopyCheck;
 import io.sluice.datanode.pipe.fetch.HistoryFetch;
 import io.sluice.datanode.pipe.fetch.HistoryUpload;
 import io.sluice.datanode.pipe.fetch.ReceiverHistory;
@@ -63,6 +64,7 @@ public final class PipeService implements AutoCloseable {
   private final SyncReceiver receiver;
   private final Lane loaders = Lane.of("sync-loader", LOADERS, Lane.UNLIMITED);
   private final SyncSender sender;
+  private final CopyCheck copies;
   private final RegionSources sources;
   private final OutgoingRows outgoingRows;
   private final ReceiverHistory history;
@@ -91,6 +93,7 @@ public final class PipeService implements AutoCloseable {
       TsFileTools files,
       SenderUsers users,
       Expiry expiry,
+      CopyCheck copies,
       MonotonicClock clock)
       throws IOException {
     Path outgoing = emptied(options.folder().resolve("outgoing"));
@@ -137,6 +140,8 @@ public final class PipeService implements AutoCloseable {
     if (options.rehearsal()) {
       sender.isolate(Rehearsal.NO_CONNECTIONS);
     }
+    this.copies = copies;
+    copies.waiting().ifPresent(copy -> sender.waitAs(copy, this::confirmCopy));
     sender.repeatDrops(new CatalogDrops(clusterRegions::catalog));
     sender.identifyAs(options.dataNode());
     history = new HistoryFetch(sender, clusterRegions, files.writer(), parts);
@@ -208,6 +213,18 @@ public final class PipeService implements AutoCloseable {
   /** Makes this node's pipes send heartbeats with the cluster's name and this build's version. */
   public void sendHeartbeats(String clusterName, String version, NodeProblems problems) {
     sender.sendHeartbeats(clusterName, version, problems);
+  }
+
+  /** Ends the wait of a copy if this value of {@code sync_confirmed_copy} names it. */
+  public void confirmCopyNamed(String value) {
+    if (copies.waiting().filter(copy -> copy.isConfirmedBy(value)).isPresent()) {
+      confirmCopy();
+    }
+  }
+
+  private void confirmCopy() {
+    copies.confirm();
+    sender.endWaiting();
   }
 
   /** For the internal service. */

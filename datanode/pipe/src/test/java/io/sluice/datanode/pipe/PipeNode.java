@@ -22,6 +22,8 @@ import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.catalog.SureExpiry;
 import io.sluice.datanode.loopback.InProcessCluster;
 import io.sluice.datanode.loopback.LoopbackNode;
+import io.sluice.datanode.pipe.copy.CopyCheck;
+import io.sluice.datanode.pipe.copy.FingerprintReader;
 import io.sluice.datanode.pipe.incoming.CatalogTargets;
 import io.sluice.datanode.pipe.incoming.TsFileSplitter;
 import io.sluice.datanode.pipe.outgoing.PipeBaselines;
@@ -161,6 +163,7 @@ public final class PipeNode extends LoopbackNode {
                 new TsFileTools(new ChunkCutter(SealOptions.DEFAULT), reader(), writer()),
                 SenderUsers.NONE,
                 expiry,
+                new CopyCheck(folder, FingerprintReader.SYSTEM.of(folder), false),
                 MonotonicClock.SYSTEM));
     host.mergeAsAllowedBy(pipes.floors());
     SureExpiry sureExpiry = new SureExpiry(expiry, () -> 0, ttl -> true);
