@@ -1,6 +1,8 @@
 package io.sluice.confignode;
 
 import io.sluice.common.config.HostPort;
+import io.sluice.common.config.SoleConfigNode;
+import io.sluice.common.file.FileTrouble;
 import io.sluice.common.thread.Backoff;
 import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
@@ -36,6 +38,7 @@ final class NodeAddresses {
   private final MetadataGroup group;
   private final MonotonicClock clock;
   private long leaderSeenAtMs;
+  private boolean joinedByOthers;
 
   NodeAddresses(
       ConfigNodeOptions options,
@@ -70,10 +73,24 @@ final class NodeAddresses {
       while (!closed.getAsBoolean()) {
         toTell = toTell && !told(joining);
         look(joining);
+        useSeedsOnceJoined();
         backoff.pause();
       }
     } finally {
       search.shutdownNow();
+    }
+  }
+
+  /** The members of a larger cluster need their seeds to find each other on new addresses. */
+  private void useSeedsOnceJoined() {
+    if (!joinedByOthers && group.image().nodes().configNodes().size() > 1) {
+      joinedByOthers = true;
+      try {
+        new SoleConfigNode(options.folder()).unmark();
+      } catch (IOException e) {
+        LOG.warn(
+            "The next start will ignore cn_target_config_node_list: {}", FileTrouble.textOf(e));
+      }
     }
   }
 

@@ -32,6 +32,7 @@ public final class Settings {
   private final List<String> ignored;
   private final List<String> unsupported;
   private final boolean rehearsal;
+  private final boolean soleConfigNode;
 
   private Settings(
       Path conf,
@@ -42,8 +43,10 @@ public final class Settings {
       List<String> warnings,
       List<String> ignored,
       List<String> unsupported,
-      boolean rehearsal) {
+      boolean rehearsal,
+      boolean soleConfigNode) {
     this.rehearsal = rehearsal;
+    this.soleConfigNode = soleConfigNode;
     this.unsupported = List.copyOf(unsupported);
     this.conf = conf;
     this.home = home;
@@ -105,7 +108,8 @@ public final class Settings {
         warnings,
         ignored,
         iotdb.unsupported(),
-        rehearsal);
+        rehearsal,
+        rehearsal || new SoleConfigNode(home.resolve(metadata)).isMarked());
   }
 
   private static Map<Parameter<?>, String> readEnvironment(
@@ -181,8 +185,7 @@ public final class Settings {
     if (rehearsal && parameter.equals(Parameters.SYNC_CLOSED)) {
       return "true";
     }
-    // The original has the same IDs, so its ConfigNode would accept this copy.
-    if (rehearsal
+    if (soleConfigNode
         && (parameter.equals(Parameters.CN_TARGETS) || parameter.equals(Parameters.DN_TARGETS))) {
       return new HostPort(get(Parameters.CN_INTERNAL_ADDRESS), get(Parameters.CN_INTERNAL_PORT))
           .toString();
@@ -201,6 +204,11 @@ public final class Settings {
   /** Returns whether the node had the mark of a {@link Rehearsal} at its start. */
   public boolean isRehearsal() {
     return rehearsal;
+  }
+
+  /** Returns whether the node was a rehearsal or a {@link SoleConfigNode} at its start. */
+  public boolean hasSoleConfigNode() {
+    return soleConfigNode;
   }
 
   /** The value as it may be shown. */
@@ -265,7 +273,8 @@ public final class Settings {
         fresh.warnings,
         fresh.ignored,
         fresh.unsupported,
-        rehearsal);
+        rehearsal,
+        soleConfigNode);
   }
 
   /**
@@ -309,7 +318,8 @@ public final class Settings {
         warnings,
         overridden,
         unsupported,
-        rehearsal);
+        rehearsal,
+        soleConfigNode);
   }
 
   /** Returns a line for each setting of IoTDB that a new node must not ignore. */

@@ -46,7 +46,7 @@ final class ClusterServices {
       throws IOException, StatusException, InterruptedException {
     Lane background = resources.addLane("catalog");
     var seen = new SeenConfigNodes(node.settings.folder(Parameters.DN_SYSTEM_DIR));
-    if (node.settings.isRehearsal()) {
+    if (node.settings.hasSoleConfigNode()) {
       // The original may since have taken back the ports of an earlier start.
       seen.forget();
     }

@@ -92,9 +92,6 @@ class RehearsalIT {
 
       cloud.kill9();
       Files.delete(cloud.home().resolve("data/confignode/system/rehearsal"));
-      for (String seeds : SEEDS) {
-        cloud.set(seeds, "127.0.0.1:" + cloud.port("cn_internal_port"));
-      }
       cloud.start();
       assertPingsOnlyAfterTakeOver(cloud);
     }

@@ -1,6 +1,10 @@
 package io.sluice.maintenance.identity;
 
+import io.sluice.common.config.BackupParameters;
+import io.sluice.common.config.Parameter;
 import io.sluice.common.config.Parameters;
+import io.sluice.common.config.SoleConfigNode;
+import io.sluice.common.config.StoredSettings;
 import io.sluice.common.credential.ClusterSecret;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.net.SecretFile;
@@ -9,11 +13,14 @@ import io.sluice.common.node.NodeRole;
 import io.sluice.common.node.UnfinishedCommand;
 import io.sluice.common.raft.log.LiveLog;
 import io.sluice.common.raft.log.LogRecovery;
+import io.sluice.common.sync.WaitingCopy;
+import io.sluice.confignode.core.backup.SingleMachine;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.Identity;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.core.metadata.NodesImage;
 import io.sluice.confignode.core.metadata.Pipe;
+import io.sluice.confignode.core.metadata.PipeSink;
 import io.sluice.confignode.core.metadata.User;
 import io.sluice.confignode.raft.StoredMetadata;
 import io.sluice.maintenance.home.NodeHome;
@@ -28,17 +35,29 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
  * {@code ./sluice new-identity}: replaces the cluster ID in every file of a stopped standalone
- * node, and stops its pipes. Each step is atomic and idempotent, so the command can be repeated
- * after an interruption.
+ * node, and removes all that would make it contact the original or its surroundings. Each step is
+ * atomic and idempotent, so the command can be repeated after an interruption.
  */
 public final class NewIdentity {
   private static final String COMMAND = "new-identity";
+
+  /**
+   * The drops that are the original's to announce, the receivers to which even a stopped pipe sends
+   * heartbeats, and their directives, one of which may probe an address.
+   */
+  private static final List<String> SYNC_STATE_OF_ORIGINAL =
+      List.of("dropped", "receivers", "agendas");
+
+  /** The original's OPC UA subscriptions, and the record by which this node is its copy. */
+  private static final List<String> SYSTEM_STATE_OF_ORIGINAL =
+      List.of("collectors", WaitingCopy.FINGERPRINT_FILE);
 
   private final NodeHome home;
   private final UUID oldId;
@@ -67,7 +86,7 @@ public final class NewIdentity {
               ? new NewIdentity(
                   home, UUID.fromString(ids.get().get(0)), UUID.fromString(ids.get().get(1)))
               : new NewIdentity(home, home.clusterId(), UUID.randomUUID());
-      change.report(change.apply(marker), out);
+      change.apply(marker, out);
     }
   }
 
@@ -78,7 +97,7 @@ public final class NewIdentity {
             .formatted(home.directory()));
   }
 
-  private ClusterImage apply(UnfinishedCommand marker) throws IOException {
+  private void apply(UnfinishedCommand marker, PrintStream out) throws IOException {
     // Everything is read first, so that a damaged node is left as it is.
     Path log = home.metadataLog(Files.exists(home.metadataLog(newId)) ? newId : oldId);
     StoredMetadata metadata = readMetadata(log);
@@ -86,21 +105,42 @@ public final class NewIdentity {
     String name = newName(metadata.image());
 
     marker.begin(COMMAND, List.of(oldId.toString(), newId.toString()));
-    metadata.replace(metadata.image().replay(changes(metadata.image(), name)));
+    ClusterImage before = metadata.image();
+    metadata.replace(SingleMachine.detached(before).replay(changes(before, name)));
     Files.move(log, home.metadataLog(newId), StandardCopyOption.ATOMIC_MOVE);
     DurableFiles.syncFolder(log.getParent());
     for (RegionFolder region : regions) {
       Manifest.changeCluster(region.root(), region.files(), newId);
     }
-    // Pipes that were dropped before are the original's to announce.
-    DurableFiles.deleteTree(home.settings().folder(Parameters.DN_SYNC_DIR).resolve("dropped"));
-    // A copy must not take the original's OPC UA subscriptions.
-    DurableFiles.deleteTree(home.settings().folder(Parameters.DN_SYSTEM_DIR).resolve("collectors"));
+    delete(Parameters.DN_SYNC_DIR, SYNC_STATE_OF_ORIGINAL);
+    delete(Parameters.DN_SYSTEM_DIR, SYSTEM_STATE_OF_ORIGINAL);
+    new SoleConfigNode(home.settings().folder(Parameters.CN_SYSTEM_DIR)).mark();
+    if (hasBackups(before)) {
+      StoredSettings stored = StoredSettings.of(home.settings(), NodeRole.ofProcess("standalone"));
+      Map<Parameter<?>, String> values = stored.read();
+      values.put(BackupParameters.TARGET, "");
+      stored.write(values);
+    }
     home.configNode().orElseThrow().changeCluster(newId, name);
     home.dataNode().orElseThrow().changeCluster(newId, name);
     replaceSecret();
     marker.finish();
-    return metadata.image();
+    report(before, name, out);
+  }
+
+  private void delete(Parameter<String> parameter, List<String> names) throws IOException {
+    Path directory = home.settings().folder(parameter);
+    if (Files.isDirectory(directory)) {
+      for (String name : names) {
+        DurableFiles.deleteTree(directory.resolve(name));
+      }
+      DurableFiles.syncFolder(directory);
+    }
+  }
+
+  /** The target may be in a variable that only the node has. */
+  private boolean hasBackups(ClusterImage image) {
+    return image.backups().isScheduled() || !home.settings().get(BackupParameters.TARGET).isEmpty();
   }
 
   /**
@@ -160,12 +200,17 @@ public final class NewIdentity {
     records.add(
         new MetadataRecord.ClusterFounded(
             new Identity(newId, name, old.seriesSlotNum(), old.foundedAtMs(), old.precision())));
-    // Undoing an interrupted STOP PIPE would start the pipe again.
+    // The pings of a copy would hide the death of the original.
     image
-        .pipes()
-        .procedures()
+        .problems()
+        .webhooks()
         .keySet()
-        .forEach(id -> records.add(new MetadataRecord.ProcedureGone(id)));
+        .forEach(hook -> records.add(new MetadataRecord.WebhookGone(hook)));
+    // A stopped pipe sends heartbeats if it knows its receiver.
+    for (PipeSink sink : image.pipes().sinks().values()) {
+      var anyReceiver = new PipeSink.Move(sink.host(), sink.port(), Optional.empty());
+      records.add(new MetadataRecord.PipeSinkSet(sink.moved(anyReceiver)));
+    }
     long version = image.pipes().version() + 1;
     for (Pipe pipe : image.pipes().pipes().values()) {
       Pipe.Status status = pipe.status() == Pipe.Status.RUNNING ? Pipe.Status.STOP : pipe.status();
@@ -174,15 +219,24 @@ public final class NewIdentity {
     return records;
   }
 
-  private void report(ClusterImage image, PrintStream out) {
+  private void report(ClusterImage image, String name, PrintStream out) {
     out.println("This node now has the cluster ID " + newId + " instead of " + oldId + ".");
-    out.println("Its name is " + image.identity().orElseThrow().clusterName() + ".");
+    out.println("Its name is " + name + ".");
     out.println(
         "It has a new cluster secret. Remove SLUICE_CLUSTER_SECRET and cluster_secret_file if they"
             + " are set, because they would bring back that of the original.");
     if (!image.users().users().containsKey(User.ROOT)) {
       out.println(
           "With that secret, root has a new password. After the next start, ./sluice password prints it.");
+    }
+    if (!image.problems().webhooks().isEmpty()) {
+      out.println(
+          "Its webhooks are dropped: %s. Create those that it needs again."
+              .formatted(String.join(", ", image.problems().webhooks().keySet())));
+    }
+    if (hasBackups(image)) {
+      out.println(
+          "It makes no scheduled backups. To give it its own, run SET CONFIGURATION 'backup_target'='...', and then ./sluice backup --init.");
     }
     List<String> pipes = image.pipes().pipes().values().stream().map(Pipe::name).toList();
     if (!pipes.isEmpty()) {

@@ -4,8 +4,8 @@ import io.sluice.common.config.NodeTlsParameters;
 import io.sluice.common.config.Parameter;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
+import io.sluice.common.config.SoleConfigNode;
 import io.sluice.common.file.DurableFiles;
-import io.sluice.common.node.SeenConfigNodes;
 import io.sluice.confignode.core.backup.SingleMachine;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.Region;
@@ -75,7 +75,7 @@ final class StandaloneCopy {
         destination.requestReset(log.uuid());
       }
     }
-    new SeenConfigNodes(destination.directory(Parameters.DN_SYSTEM_DIR)).forget();
+    new SoleConfigNode(destination.directory(Parameters.CN_SYSTEM_DIR)).mark();
     Settings settings = NodeHome.settings(request.home(), request.conf(), request.environment());
     String self = LOOPBACK + ":" + settings.get(Parameters.CN_INTERNAL_PORT);
     Map<Parameter<?>, String> values = new LinkedHashMap<>();

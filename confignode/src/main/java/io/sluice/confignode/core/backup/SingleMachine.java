@@ -2,6 +2,7 @@ package io.sluice.confignode.core.backup;
 
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
+import io.sluice.confignode.core.metadata.DataNodeMember;
 import io.sluice.confignode.core.metadata.Database;
 import io.sluice.confignode.core.metadata.DatabasesImage;
 import io.sluice.confignode.core.metadata.MetadataRecord;
@@ -24,12 +25,8 @@ public final class SingleMachine {
     NodesImage nodes = image.nodes();
     nodes.configNodes().keySet().forEach(id -> records.add(new MetadataRecord.NodeGone(id)));
     nodes.dataNodes().keySet().forEach(id -> records.add(new MetadataRecord.NodeGone(id)));
-    ConfigNodeMember kept = nodes.configNodes().get(configNode);
-    records.add(
-        new MetadataRecord.ConfigNodeSet(
-            new ConfigNodeMember(
-                configNode, kept.internal().withUnknownHost(), kept.raft().withUnknownHost())));
-    records.add(new MetadataRecord.DataNodeSet(nodes.dataNodes().get(dataNode).withUnknownHost()));
+    records.add(new MetadataRecord.ConfigNodeSet(nodes.configNodes().get(configNode)));
+    records.add(new MetadataRecord.DataNodeSet(nodes.dataNodes().get(dataNode)));
     DatabasesImage databases = image.databases();
     databases
         .changes()
@@ -42,7 +39,24 @@ public final class SingleMachine {
     for (Region region : databases.regions().values()) {
       records.add(new MetadataRecord.RegionSet(onNode(region, dataNode)));
     }
-    // They would wait for nodes that no longer exist.
+    return detached(image.replay(records));
+  }
+
+  /**
+   * Returns the metadata without the addresses of its nodes, which they register again at their
+   * start, and without unfinished pipe statements, which would wait for the former nodes.
+   */
+  public static ClusterImage detached(ClusterImage image) {
+    List<MetadataRecord> records = new ArrayList<>();
+    for (ConfigNodeMember node : image.nodes().configNodes().values()) {
+      records.add(
+          new MetadataRecord.ConfigNodeSet(
+              new ConfigNodeMember(
+                  node.id(), node.internal().withUnknownHost(), node.raft().withUnknownHost())));
+    }
+    for (DataNodeMember node : image.nodes().dataNodes().values()) {
+      records.add(new MetadataRecord.DataNodeSet(node.withUnknownHost()));
+    }
     image
         .pipes()
         .procedures()

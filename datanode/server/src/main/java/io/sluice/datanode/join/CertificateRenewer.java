@@ -109,9 +109,8 @@ final class CertificateRenewer {
   }
 
   private boolean renew(TlsIdentity box) throws IOException, StatusException, RejectedException {
-
     Optional<PipeSinkInfo> sink = cluster.sinks().stream().filter(managed::isUsedBy).findFirst();
-    if (sink.isEmpty()) {
+    if (sink.isEmpty() || managed.hasJoinedAsOtherThan(cluster.id())) {
       return false;
     }
     SinkTarget target = SinkTargets.of(sink.get());

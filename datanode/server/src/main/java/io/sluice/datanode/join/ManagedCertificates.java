@@ -144,17 +144,23 @@ public final class ManagedCertificates {
    * a new identity.
    */
   KeyFile joinKey(String clusterId) throws IOException {
-    var file = new KeyFile(file(settings, "join-key.p12"));
-    if (!file.exists()
-        || !file.read()
-            .certificate()
-            .getSubjectX500Principal()
-            .getName()
-            .equals("CN=" + clusterId)) {
+    KeyFile file = joinKey();
+    if (!file.exists() || hasJoinedAsOtherThan(clusterId)) {
       Issuer own = Issuer.create(clusterId);
       file.write(own.key(), own.certificate());
     }
     return file;
+  }
+
+  /** Returns whether the box's key dates from before a new identity. */
+  boolean hasJoinedAsOtherThan(String clusterId) throws IOException {
+    KeyFile file = joinKey();
+    return file.exists()
+        && !file.read().certificate().getSubjectX500Principal().getName().equals("CN=" + clusterId);
+  }
+
+  private KeyFile joinKey() {
+    return new KeyFile(file(settings, "join-key.p12"));
   }
 
   private KeyFile serverKey() {
