@@ -199,6 +199,7 @@ public final class Session implements AutoCloseable {
     return new StatementContext(
         account,
         zone,
+        this::setZone,
         memory,
         cause -> rejections.record("LOAD", 1, WriteOutcome.refused(cause)),
         audit);

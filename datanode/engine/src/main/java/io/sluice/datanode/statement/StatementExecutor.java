@@ -428,7 +428,11 @@ public final class StatementExecutor {
           continue;
         }
         insertAll(inserts, writer, context.zone(), outcomes);
-        if (execute(sql, statement, context) instanceof StatementResult.Rows rows) {
+        StatementResult result = execute(sql, statement, context);
+        if (result instanceof StatementResult.ZoneSet set) {
+          context = context.changeZone(set.zone());
+        }
+        if (result instanceof StatementResult.Rows rows) {
           rows.blocks().close();
           outcomes.add(
               new WriteOutcome(

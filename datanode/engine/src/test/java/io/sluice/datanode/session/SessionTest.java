@@ -131,6 +131,19 @@ class SessionTest extends SessionFixture {
   }
 
   @Test
+  void aBatchSetsTheZoneForItsLaterStatementsAndForTheSession() throws StatusException {
+    String insert = "INSERT INTO root.db.d(time, s) VALUES (1970-01-01T05:00:00, 1)";
+    assertThat(
+            root.executeBatch(
+                List.of("SET TIME_ZONE = +04:00", insert, "SET TIME_ZONE = +03:00", insert)))
+        .containsOnly(WriteOutcome.DONE);
+
+    String query = "SELECT count(s) FROM root.db.d WHERE time = 3600000 OR time = 7200000";
+    assertThat(read((Cursor) execute(root, query), 10)).containsExactly(2L);
+    assertThat(root.zone().getId()).isEqualTo("+03:00");
+  }
+
+  @Test
   void aRunningBatchDoesNotContinueAsTheRecreatedUser() throws StatusException {
     writeThreeRows();
     Session old = createAnn();

@@ -5,6 +5,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.datanode.session.Cursor;
 import io.sluice.datanode.session.Result;
 import io.sluice.datanode.session.Session;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -49,7 +50,7 @@ final class Statements {
     if (QUERIES.contains(firstWord(sql))) {
       throw misdirected(session, sql, "The statement is a query. Send it to query.");
     }
-    Result result = session.execute(sql, Session.NO_TIMEOUT);
+    Result result = execute(session, sql, Session.NO_TIMEOUT);
     if (result instanceof Cursor cursor) {
       cursor.close();
       throw new StatusException(
@@ -61,8 +62,22 @@ final class Statements {
 
   /** Executes a statement of any kind. */
   static Result any(Session session, String sql) throws StatusException {
-    return session.execute(
-        sql, QUERIES.contains(firstWord(sql)) ? QUERY_TIMEOUT_MS : Session.NO_TIMEOUT);
+    return execute(
+        session, sql, QUERIES.contains(firstWord(sql)) ? QUERY_TIMEOUT_MS : Session.NO_TIMEOUT);
+  }
+
+  /** The session ends with the request, so a statement that changes it would have no effect. */
+  private static Result execute(Session session, String sql, long timeoutMs)
+      throws StatusException {
+    ZoneId ofRequest = session.zone();
+    Result result = session.execute(sql, timeoutMs);
+    if (!session.zone().getRules().equals(ofRequest.getRules())) {
+      throw new StatusException(
+          StatusCode.UNSUPPORTED,
+          "Cannot change the time zone, because HTTP requests share no session. Send the header"
+              + " 'Time-Zone: %s' with each request.".formatted(session.zone().getId()));
+    }
+    return result;
   }
 
   static boolean isSelect(String sql) {

@@ -6,6 +6,8 @@ import io.sluice.datanode.http.HttpFixture;
 import java.net.http.HttpResponse;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SqlApiTest extends HttpFixture {
   @BeforeEach
@@ -40,6 +42,17 @@ class SqlApiTest extends HttpFixture {
         .contains("[\"2\",\"true\"]],\"truncated\":true");
     assertThat(execute("select v from root.a.d", 3).body())
         .contains("[\"3\",\"true\"]],\"truncated\":false");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/api/v1/sql", "/rest/v1/nonQuery", "/rest/v2/nonQuery"})
+  void acceptsSetTimeZoneOnlyIfTheRequestHasThatZone(String path) throws Exception {
+    byte[] set = sql("SET TIME_ZONE = 'UTC'");
+
+    assertThat(send("POST", path, set, "Authorization", ROOT, "Time-Zone", "Europe/Berlin").body())
+        .contains("\"code\":300", "'Time-Zone: UTC'");
+    assertThat(send("POST", path, set, "Authorization", ROOT, "Time-Zone", "Etc/UTC").body())
+        .containsAnyOf("\"code\":200", "\"rows\":[]");
   }
 
   @Test
