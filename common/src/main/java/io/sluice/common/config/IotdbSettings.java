@@ -27,10 +27,20 @@ final class IotdbSettings {
   private static final String FIRST_LEVEL =
       "a write creates its database directly below root, unless CREATE DATABASE has made one";
   private static final String ROOT_USER =
-      "the administrator is root, with the password root until you run ALTER USER";
+      "the administrator is root, whose first password is generated or in SLUICE_ROOT_PASSWORD";
   private static final String NOT_ENCRYPTED = "files are not encrypted";
   private static final String LOCAL_FILES = "files are stored on the local file system";
-  private static final String OPEN_METRICS = "the metrics port requires no login";
+  private static final String METRICS_TOKEN =
+      "other hosts need the token in metrics_token_file to read the metrics";
+  private static final String NO_SERIES_LIMIT =
+      "only SET SPACE QUOTA limits the series and devices, for each database";
+
+  /** The parameters with which IoTDB requires TLS. */
+  private static final Set<Parameter<?>> TLS_SWITCHES =
+      Set.of(
+          ClientTlsParameters.CLIENT_TLS,
+          RestParameters.HTTPS,
+          NodeTlsParameters.ENABLE_INTERNAL_SSL);
 
   /** Settings that decide what is stored, what a query returns, or who has access. */
   private static final List<Restriction> RESTRICTIONS =
@@ -45,6 +55,8 @@ final class IotdbSettings {
               "enable_partial_insert",
               "true",
               "the valid values of a row are stored even if others are rejected"),
+          restriction("cluster_timeseries_limit_threshold", UNLIMITED, NO_SERIES_LIMIT),
+          restriction("cluster_device_limit_threshold", UNLIMITED, NO_SERIES_LIMIT),
           restriction("watermark_module_opened", "false", "results have no watermark"),
           restriction("encrypt_flag", "false", NOT_ENCRYPTED),
           restriction("encrypt_type", "(.*\\.)?unencrypted", NOT_ENCRYPTED),
@@ -56,10 +68,21 @@ final class IotdbSettings {
               "authorizer_provider_class",
               ".*\\.localfileauthorizer",
               "users log in with a password that CREATE USER has set"),
+          restriction(
+              "iotdb_server_encrypt_decrypt_provider",
+              ".*\\.messagedigestencrypt",
+              "the method by which passwords are hashed cannot be changed"),
           restriction("client_auth", "false", "HTTP clients need no certificate"),
+          restriction("thrift_ssl_client_auth", "false", "SQL clients need no certificate"),
+          restriction("ssl_protocol", "tls|tlsv1\\.2", "clients may use TLS 1.2 or 1.3"),
+          restriction("dn_session_timeout_threshold", "0|" + UNLIMITED, "idle sessions stay open"),
+          restriction(
+              "enable_audit_log",
+              "false",
+              "the audit log is always on, but omits logins, queries and inserts"),
           restriction("enable_white_list", "false", "SQL clients may connect from any address"),
-          restriction("metric_prometheus_reporter_username", "", OPEN_METRICS),
-          restriction("metric_prometheus_reporter_password", "", OPEN_METRICS),
+          restriction("metric_prometheus_reporter_username", "", METRICS_TOKEN),
+          restriction("metric_prometheus_reporter_password", "", METRICS_TOKEN),
           restriction(
               "load_tsfile_source_path_check_enable",
               "false",
@@ -100,6 +123,32 @@ final class IotdbSettings {
                   restriction.get().behavior()));
     }
     return restriction.isPresent();
+  }
+
+  /**
+   * Examines a line of {@link SystemFile} that another value overrides. The shipped files set every
+   * parameter, so the operator may not have chosen that value.
+   *
+   * @param warning describes both values
+   * @return whether the line would have protected more, so that a warning is not enough
+   */
+  boolean examineOverridden(Parameter<?> parameter, String value, String used, String warning) {
+    boolean protectsMore =
+        parameter.equals(Parameters.DATA_REPLICATION_FACTOR)
+            ? count(value) > count(used)
+            : TLS_SWITCHES.contains(parameter) && isTrue(value) && !isTrue(used);
+    if (protectsMore) {
+      unsupported.add(warning);
+    }
+    return protectsMore;
+  }
+
+  private static int count(String text) {
+    return text.matches("\\d{1,9}") ? Integer.parseInt(text) : 0;
+  }
+
+  private static boolean isTrue(String text) {
+    return text.equalsIgnoreCase("true");
   }
 
   /** Returns a line for each setting that would change the meaning of data or the access to it. */

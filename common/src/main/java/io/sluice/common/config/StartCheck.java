@@ -27,17 +27,14 @@ public final class StartCheck {
    * Checks the settings of a process.
    *
    * @param roles {@code confignode}, {@code datanode} or both
-   * @throws SettingsException if a directory belongs to IoTDB, or if the node is new and a setting
-   *     that Sluice lacks would change the meaning of its data
+   * @throws SettingsException if a directory belongs to IoTDB, or as {@link #requireSupported}
    */
   public static void run(Settings settings, List<String> roles)
       throws IOException, SettingsException {
     List<String> errors = new ArrayList<>();
-    boolean anyExists = false;
     for (String role : roles) {
       NodePlacement placement = NodePlacement.OF_ROLE.get(role);
       boolean exists = placement.hasNode(settings.folder(placement.systemDirectory()));
-      anyExists |= exists;
       for (Map.Entry<Parameter<String>, String> own : DIRECTORIES.get(role)) {
         for (Path directory : settings.folders(own.getKey())) {
           // Earlier versions did not check, so a node may already have its data there.
@@ -51,20 +48,23 @@ public final class StartCheck {
         }
       }
     }
-    List<String> sentences = new ArrayList<>();
     if (!errors.isEmpty()) {
-      sentences.add(
+      throw new SettingsException(
           String.join("; ", errors)
               + ". Sluice does not open or change IoTDB's directories. Choose other directories or"
-              + " another --home, and then copy the data with LOAD.");
+              + " another --home, and then copy the data with LOAD.",
+          null);
     }
-    if (!anyExists && !settings.unsupported().isEmpty()) {
-      sentences.add(
+    requireSupported(settings);
+  }
+
+  /** Throws if ignoring a setting of IoTDB would change the meaning of data or the access to it. */
+  public static void requireSupported(Settings settings) throws SettingsException {
+    if (!settings.unsupported().isEmpty()) {
+      throw new SettingsException(
           String.join("; ", settings.unsupported())
-              + ". Remove these settings if that behavior is acceptable.");
-    }
-    if (!sentences.isEmpty()) {
-      throw new SettingsException(String.join(" ", sentences), null);
+              + ". Remove these settings if that behavior is acceptable.",
+          null);
     }
   }
 }

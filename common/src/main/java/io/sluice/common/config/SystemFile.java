@@ -47,13 +47,16 @@ final class SystemFile {
               explicit.getOrDefault(
                   parameter, values.getOrDefault(parameter, parameter.defaultText()));
           if (!used.equals(text)) {
-            ignored.accept(
+            String warning =
                 "%s=%s in %s is ignored: %s"
                     .formatted(
                         parameter.key(),
                         parameter.shown(text),
                         path,
-                        reason(parameter, used, explicit.containsKey(parameter))));
+                        reason(parameter, used, explicit.containsKey(parameter)));
+            if (!iotdb.examineOverridden(parameter, text, used, warning)) {
+              ignored.accept(warning);
+            }
           }
         });
     return values;

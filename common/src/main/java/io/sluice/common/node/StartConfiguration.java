@@ -21,14 +21,19 @@ final class StartConfiguration {
   static Reconfiguration load(Path home, List<String> roles, String nativeDirectory)
       throws IOException, SettingsException, NodeStartException {
     Path conf = Path.of(System.getProperty("sluice.conf", "conf"));
-    Reconfiguration.Source source = () -> Settings.read(conf, home, System.getenv());
     new UnfinishedCommand(home).requireNone();
-    Settings fromFiles = source.read();
+    Settings fromFiles = Settings.read(conf, home, System.getenv());
     StartCheck.run(fromFiles, roles);
     var libraries = new NativeLibraries(home.resolve(nativeDirectory));
     if (roles.contains("datanode")) {
       libraries.loadZstd();
     }
+    Reconfiguration.Source source =
+        () -> {
+          Settings fresh = Settings.read(conf, home, System.getenv());
+          StartCheck.requireSupported(fresh);
+          return fresh;
+        };
     var reconfiguration =
         new Reconfiguration(source, fromFiles, StoredSettings.of(fromFiles, roles));
     for (String role : roles) {

@@ -48,6 +48,13 @@ class IotdbConfigurationTest {
         "metric_prometheus_reporter_username=",
         "authorizer_provider_class=org.apache.iotdb.commons.auth.authorizer.LocalFileAuthorizer",
         "trust_store_path=\"\"",
+        "thrift_ssl_client_auth=false",
+        "ssl_protocol=TLS",
+        "dn_session_timeout_threshold=0",
+        "enable_audit_log=false",
+        "cluster_timeseries_limit_threshold=-1",
+        "cluster_device_limit_threshold=-1",
+        "iotdb_server_encrypt_decrypt_provider=org.apache.iotdb.commons.security.encrypt.MessageDigestEncrypt",
         "dn_thrift_max_frame_size=0");
     Settings settings = start();
     assertThat(settings.get(ClientTlsParameters.TRUST_STORE_PATH)).isEmpty();
@@ -70,9 +77,16 @@ class IotdbConfigurationTest {
         "default_storage_group_level=2",
         "enable_discard_out_of_order_data=true",
         "encrypt_type=AES128",
-        "client_auth=true"
+        "client_auth=true",
+        "thrift_ssl_client_auth=true",
+        "ssl_protocol=TLSv1.3",
+        "dn_session_timeout_threshold=600000",
+        "enable_audit_log=true",
+        "cluster_timeseries_limit_threshold=1000",
+        "cluster_device_limit_threshold=10",
+        "iotdb_server_encrypt_decrypt_provider=com.example.Hsm"
       })
-  void aSettingThatChangesTheMeaningOfDataStopsOnlyANewNode(String line) throws Exception {
+  void aSettingThatSluiceCannotHonorStopsANewAndAnExistingNode(String line) throws Exception {
     for (String file : List.of(COMMON, SystemFile.NAME)) {
       write(file, line);
       assertThatThrownBy(this::start)
@@ -81,7 +95,27 @@ class IotdbConfigurationTest {
     }
     start();
     write(COMMON, line);
-    assertThat(start().ignored()).singleElement().asString().startsWith(line);
+    assertThatThrownBy(this::start).hasMessageStartingWith(line);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "enable_thrift_ssl, true, false",
+    "enable_https, TRUE, false",
+    "enable_internal_ssl, true, optional",
+    "data_replication_factor, 3, 1"
+  })
+  void anotherFileCannotOverrideAProtectionOfTheSystemFile(String key, String strong, String weak)
+      throws Exception {
+    write(SystemFile.NAME, key + "=" + strong);
+    write(COMMON, key + "=" + weak);
+    assertThatThrownBy(this::start)
+        .hasMessageStartingWith(key + "=" + strong + " in " + home.resolve(SystemFile.NAME))
+        .hasMessageContaining("the value '" + weak + "' from iotdb-");
+
+    write(SystemFile.NAME, key + "=" + weak);
+    write(COMMON, key + "=" + strong);
+    assertThat(start().ignored()).singleElement().asString().startsWith(key + "=" + weak);
   }
 
   @Test

@@ -96,6 +96,20 @@ class StartDryRunIT {
     }
   }
 
+  @Test
+  void aRestrictionThatSluiceLacksHoldsAnUpgradeBackAndIsNotLoaded() throws Exception {
+    Path file = node.home().resolve("conf/iotdb-system.properties");
+    Files.writeString(file, "thrift_ssl_client_auth=true\n");
+    try (Sql sql = Sql.at(node)) {
+      assertThatThrownBy(() -> check(Map.of()))
+          .hasMessageContaining("cannot start: thrift_ssl_client_auth=true");
+      assertThatThrownBy(() -> sql.run("LOAD CONFIGURATION"))
+          .hasMessageContaining("SQL clients need no certificate");
+    } finally {
+      Files.delete(file);
+    }
+  }
+
   private static String check(Map<String, String> environment)
       throws IOException, InterruptedException {
     return node.maintain(environment, "check", "standalone");
