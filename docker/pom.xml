@@ -211,6 +211,10 @@
                   <paths><path>${project.build.directory}/sluice.service</path><path>${project.basedir}/debian/sluice@.service</path><path>${project.basedir}/debian/sluice-activate.service</path><path>${project.basedir}/debian/sluice-activate.timer</path></paths>
                 </data>
                 <data>
+                  <type>file</type><src>${project.basedir}/debian/refresh-sluice.conf</src>
+                  <mapper><type>perm</type><prefix>/lib/systemd/system/apt-daily-upgrade.service.d</prefix></mapper>
+                </data>
+                <data>
                   <type>link</type><symlink>true</symlink>
                   <linkName>/lib/systemd/system/timers.target.wants/sluice-activate.timer</linkName><linkTarget>../sluice-activate.timer</linkTarget>
                 </data>

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -153,6 +154,59 @@ class UnattendedUpgradeIT {
     retry();
     assertRuns("9.9.9");
     assertThat(machine.run("sluice cli -e 'SHOW PROBLEMS'")).doesNotContain("UPGRADE_REFUSED");
+  }
+
+  @Test
+  void aVersionIsNeitherInstalledNorActivatedUnlessItsSuiteStillOffersIt() throws Exception {
+    String version = AptRepository.version();
+    repository.addTo(machine, "copy:/srv/sluice", "canary");
+    AptRepository.enableUnattendedUpgrades(machine);
+    machine.run(
+        """
+        apt-get install -y sluice
+        sluice start
+        cmp /{etc,lib}/systemd/system/apt-daily-upgrade.service.d/refresh-sluice.conf
+        rm /etc/systemd/system/apt-daily-upgrade.service.d/refresh-sluice.conf
+        systemctl daemon-reload
+        """);
+    String download = "rm -f /var/lib/apt/periodic/*; systemctl start apt-daily.service; ";
+    String install = "systemctl start apt-daily-upgrade.service; ";
+    String installed = "dpkg-query -Wf '${Version}' sluice";
+    String disconnect = "mount -t tmpfs empty /srv/sluice; ";
+    String connect = "umount /srv/sluice; ";
+
+    repository.releaseNext();
+    machine.run(download + "ls /var/cache/apt/archives/sluice_9.9.9_all.deb");
+    repository.publish("canary", version);
+    assertThat(machine.run(install + installed)).isEqualTo(version);
+
+    repository.publish("canary", "9.9.9");
+    assertThat(machine.run(download + disconnect + install + connect + installed))
+        .isEqualTo(version);
+
+    machine.run("echo SLUICE_dn_rpc_port=high >/etc/sluice/box.env");
+    assertThat(machine.run(download + install + installed)).isEqualTo("9.9.9");
+    machine.run("rm /etc/sluice/box.env; " + disconnect);
+    retry();
+    awaitProblem("cannot be read");
+    machine.run(connect);
+    repository.publish("canary", version);
+    retry();
+    awaitProblem("no longer offers");
+    assertRuns(version);
+
+    machine.run("sluice activate");
+    assertRuns("9.9.9");
+  }
+
+  @Test
+  void theUpgradeCanBeMovedToAnotherTime() throws Exception {
+    machine.run("systemctl unmask apt-daily-upgrade.timer");
+    machine.follow("operate/repository.md", "OnCalendar", Map.of());
+
+    assertThat(machine.run("systemctl show -p TimersCalendar apt-daily-upgrade.timer"))
+        .containsOnlyOnce("OnCalendar")
+        .contains("22:00:00");
   }
 
   @Test
