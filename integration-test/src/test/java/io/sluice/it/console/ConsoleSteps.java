@@ -2,21 +2,17 @@ package io.sluice.it.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.it.Sql;
 import io.sluice.tools.demo.LiveFleet;
-import io.sluice.tools.local.LocalNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.awaitility.core.ThrowingRunnable;
-import org.openqa.selenium.Keys;
 
 /** The steps that the groups of {@link ConsoleIT} have in common. */
-class ConsoleSteps {
+class ConsoleSteps extends PageSteps {
   static final String MARKUP = "<img src=x onerror=alert(1)>";
 
-  final Browser browser;
   final LiveFleet fleet;
 
   /** Receives the browser's downloads. */
@@ -25,25 +21,9 @@ class ConsoleSteps {
   record Setup(Browser browser, LiveFleet fleet, Path directory) {}
 
   ConsoleSteps(Setup setup) {
-    this.browser = setup.browser();
+    super(setup.browser());
     this.fleet = setup.fleet();
     this.directory = setup.directory();
-  }
-
-  void logIn(LocalNode node, String user, String password) {
-    open(node, "fleet");
-    browser.type("[name=user]", user, Keys.TAB, password, Keys.ENTER);
-    browser.awaitText(".sidebar footer", user);
-  }
-
-  void switchUser(LocalNode node, String user, String password) {
-    open(node, "fleet");
-    browser.click("[aria-label='Log out']");
-    logIn(node, user, password);
-  }
-
-  void open(LocalNode node, String page) {
-    browser.open(LiveFleet.console(node) + "#/" + page);
   }
 
   /** Opens the page of the edge at the cloud. */
@@ -51,22 +31,6 @@ class ConsoleSteps {
     open(fleet.cloud(), "fleet?search=site01");
     browser.click("tbody a");
     browser.awaitText("h1", "site01");
-  }
-
-  void query(String script) {
-    browser.type("textarea", script, Keys.chord(Keys.CONTROL, Keys.ENTER));
-  }
-
-  static void run(LocalNode node, String... statements) throws Exception {
-    try (Sql sql = Sql.at(node)) {
-      sql.run(statements);
-    }
-  }
-
-  static Sql.Table table(LocalNode node, String query) throws Exception {
-    try (Sql sql = Sql.at(node)) {
-      return sql.table(query);
-    }
   }
 
   /** Downloads the table of the Explore page with a row for each of some windows. */
@@ -124,13 +88,5 @@ class ConsoleSteps {
         """;
     Browser.eventually(
         () -> assertThat(browser.evaluate(script, selector)).as(selector).isEqualTo(true));
-  }
-
-  void screenshot(String name) throws IOException {
-    String target = System.getProperty("sluice.screenshots");
-    for (String theme : target == null ? List.<String>of() : List.of("dark", "light")) {
-      browser.evaluate("(await import('./app/theme.js')).toggleTheme()");
-      browser.saveScreenshot(Path.of(target, name + "-" + theme + ".png"));
-    }
   }
 }

@@ -26,7 +26,7 @@ abstract class FleetCases extends ConsoleSteps {
     open(fleet.cloud(), "fleet");
     browser.awaitText(".banner", "root still has the default password");
     browser.press("Change password");
-    browser.keys("another-password", Keys.TAB, "another-password", Keys.ENTER);
+    browser.keys("root", Keys.TAB, "another-password", Keys.TAB, "another-password", Keys.ENTER);
     browser.awaitText(".login", "Log in again");
     logIn(fleet.cloud(), "root", "another-password");
     try (Sql sql = Sql.as("root", "another-password", fleet.cloud())) {

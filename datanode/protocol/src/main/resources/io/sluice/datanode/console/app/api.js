@@ -48,26 +48,56 @@ export function ifForbidden(value) {
   };
 }
 
-/** @type {(reason: string) => void} */
-let loginExpired = () => {};
-
-/** @param {typeof loginExpired} listener called when the node no longer accepts the login */
-export function onLoginExpired(listener) {
-  loginExpired = listener;
-}
-
 /**
- * Returns to the login form.
- * @param {string} reason shown there
+ * The login that this tab shows, and the only one that it sends. The tabs of a browser share the cookie, so each follows
+ * the stored login when another tab changes it.
  */
-export function forgetLogin(reason) {
-  localStorage.removeItem(LOGIN_KEY);
-  loginExpired(reason);
+let login = storedLogin();
+let loginLifetime = new AbortController();
+
+/** @type {(reason?: string) => void} */
+let loginChanged = () => {};
+
+/** @param {typeof loginChanged} listener called with the reason for a logout that the user has not asked for */
+export function onLoginChanged(listener) {
+  loginChanged = listener;
+  addEventListener("storage", () => followStoredLogin("You have logged out in another tab."));
 }
 
 /** @returns {Login | null} */
-export function currentLogin() {
+function storedLogin() {
   return JSON.parse(localStorage.getItem(LOGIN_KEY) ?? "null");
+}
+
+/** @param {string} [reason] */
+function followStoredLogin(reason) {
+  const stored = storedLogin();
+  if (stored?.csrfToken !== login?.csrfToken) {
+    login = stored;
+    loginLifetime.abort();
+    loginLifetime = new AbortController();
+    loginChanged(reason);
+  }
+}
+
+/**
+ * Returns to the login form, unless another tab has logged in meanwhile.
+ * @param {string} [reason] shown there
+ */
+export function forgetLogin(reason) {
+  if (storedLogin()?.csrfToken === login?.csrfToken) {
+    localStorage.removeItem(LOGIN_KEY);
+  }
+  followStoredLogin(reason);
+}
+
+export function currentLogin() {
+  return login;
+}
+
+/** Returns a signal that is aborted when the current login ends. */
+export function loginSignal() {
+  return loginLifetime.signal;
 }
 
 /**
@@ -75,20 +105,31 @@ export function currentLogin() {
  * @param {string} password
  */
 export async function logIn(user, password) {
+  const answer = await send("login", { body: {}, headers: passwordHeader(user, password) });
+  localStorage.setItem(LOGIN_KEY, JSON.stringify(answer));
+  followStoredLogin();
+}
+
+/**
+ * @param {string} user
+ * @param {string} password
+ */
+function passwordHeader(user, password) {
   const bytes = new TextEncoder().encode(`${user}:${password}`);
-  const headers = { Authorization: `Basic ${btoa(String.fromCharCode(...bytes))}` };
-  const login = await send("login", { body: {}, headers });
-  localStorage.setItem(LOGIN_KEY, JSON.stringify(login));
+  return { Authorization: `Basic ${btoa(String.fromCharCode(...bytes))}` };
 }
 
 /** Ends the login. The browser forgets it even if the node cannot be reached. */
 export async function logOut() {
+  const ended = loginSignal();
   try {
     await sendLoggedIn("logout", { body: {} });
   } catch {
     // Without the token that is removed below, the cookie grants nothing.
   }
-  localStorage.removeItem(LOGIN_KEY);
+  if (!ended.aborted) {
+    forgetLogin();
+  }
 }
 
 /**
@@ -96,6 +137,7 @@ export async function logOut() {
  * @property {AbortSignal} [signal]
  * @property {number} [rowLimit]
  * @property {string} [timeZone] the browser's by default
+ * @property {string} [password] the user's, which the node then checks instead of the login
  */
 
 /**
@@ -104,12 +146,16 @@ export async function logOut() {
  * @param {StatementOptions} [options]
  * @returns {Promise<Result>}
  */
-export function execute(sql, { signal, rowLimit = 100_000, timeZone = browserZone() } = {}) {
-  return sendLoggedIn("sql", {
-    body: { sql, rowLimit },
-    headers: { "Time-Zone": timeZone },
-    signal,
-  });
+export function execute(
+  sql,
+  { signal, rowLimit = 100_000, timeZone = browserZone(), password } = {},
+) {
+  const request = { body: { sql, rowLimit }, headers: { "Time-Zone": timeZone }, signal };
+  if (password === undefined) {
+    return sendLoggedIn("sql", request);
+  }
+  const headers = { ...request.headers, ...passwordHeader(login?.user ?? "", password) };
+  return send("sql", { ...request, headers });
 }
 
 /**
@@ -235,16 +281,15 @@ async function send(route, { body, headers, signal, read = (response) => respons
 
 /** @type {typeof send} */
 export async function sendLoggedIn(route, options) {
-  const token = currentLogin()?.csrfToken ?? "";
+  const ended = loginSignal();
   try {
     return await send(route, {
       ...options,
-      headers: { ...options.headers, "X-CSRF-Token": token },
+      headers: { ...options.headers, "X-CSRF-Token": login?.csrfToken ?? "" },
     });
   } catch (error) {
     // A late answer to an earlier login must not end the current one.
-    const isCurrent = token === (currentLogin()?.csrfToken ?? "");
-    if (error instanceof ApiError && error.code === NOT_LOGGED_IN && isCurrent) {
+    if (error instanceof ApiError && error.code === NOT_LOGGED_IN && !ended.aborted) {
       forgetLogin("Your session has ended. Log in again.");
     }
     throw error;

@@ -1,14 +1,15 @@
 /** @file The login form. */
+import { runBanner } from "../query/run-status.js";
 import { field } from "../ui/controls.js";
 import { h, render } from "../ui/dom.js";
 import { messageOf, notice } from "../ui/states.js";
 import { logIn } from "./api.js";
 
 /**
- * @param {() => void} onLogin
+ * @param {AbortSignal} signal
  * @param {string} [reason] why the user has to log in
  */
-export function loginPage(onLogin, reason) {
+export function loginPage(signal, reason) {
   const user = h("input", {
     name: "user",
     autocomplete: "username",
@@ -30,7 +31,6 @@ export function loginPage(onLogin, reason) {
     submit.disabled = true;
     try {
       await logIn(user.value, password.value);
-      onLogin();
     } catch (error) {
       render(message, notice("error", messageOf(error)));
       submit.disabled = false;
@@ -47,6 +47,7 @@ export function loginPage(onLogin, reason) {
       h("img", { src: "icon.svg", alt: "", width: 36, height: 36 }),
       h("div", {}, h("h1", {}, "Log in to Sluice"), h("p", { class: "muted" }, location.host)),
       message,
+      runBanner(() => false, signal),
       field("User", user),
       field("Password", password),
       submit,

@@ -6,7 +6,10 @@ import { pipesPage } from "../pipes/page.js";
 import { problemsPage } from "../problems/page.js";
 import { loadProblems, toneOf } from "../problems/problems.js";
 import { queryPage } from "../query/page.js";
+import { runBanner } from "../query/run-status.js";
+import { activeRun } from "../query/run.js";
 import { button, iconButton } from "../ui/controls.js";
+import { confirmAction } from "../ui/dialog.js";
 import { h, render } from "../ui/dom.js";
 import { icon } from "../ui/icons.js";
 import { Poller } from "../ui/poller.js";
@@ -41,11 +44,8 @@ const PAGES = [
 const PROBLEMS_INTERVAL_MS = 10_000;
 const ACCESS_INTERVAL_MS = 10_000;
 
-/**
- * @param {AbortSignal} signal
- * @param {() => void} onLogout
- */
-export function shell(signal, onLogout) {
+/** @param {AbortSignal} signal */
+export function shell(signal) {
   const nav = h("nav", { "aria-label": "Pages" });
   const main = h("main", { tabindex: -1 });
   const cluster = h("span", { class: "muted truncate" }, location.host);
@@ -136,10 +136,32 @@ export function shell(signal, onLogout) {
         h("span", { class: "truncate", title: "Your user" }, user),
         iconButton("lock", "Change your password", () => changePassword(user)),
         iconButton("theme", "Switch between light and dark", toggleTheme),
-        iconButton("logout", "Log out", () => void logOut().then(onLogout)),
+        iconButton("logout", "Log out", askAndLogOut),
       ),
     ),
-    h("div", { class: "content" }, warning, main),
+    h("div", { class: "content" }, warning, runBanner(isOnQueryPage, signal), main),
+  );
+}
+
+/** @param {import("../query/run.js").Run} run */
+function isOnQueryPage(run) {
+  return currentRoute().page === "query" && !run.login.aborted;
+}
+
+function askAndLogOut() {
+  const run = activeRun();
+  if (!run) {
+    void logOut();
+    return;
+  }
+  confirmAction(
+    "Stop the script and log out?",
+    "A script is running. Its remaining statements will not run, and the completed ones are not undone.",
+    "Stop and log out",
+    () => {
+      run.cancel();
+      return logOut();
+    },
   );
 }
 

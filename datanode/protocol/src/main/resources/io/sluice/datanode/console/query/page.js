@@ -1,19 +1,23 @@
 /** @file The query page: runs the statements in the editor, and shows the last result and the history. */
-import { ApiError, execute } from "../app/api.js";
-import { isDestructive } from "../sql/destructive.js";
+import { ApiError, browserZone } from "../app/api.js";
+import { changesPassword, isDestructive } from "../sql/destructive.js";
 import { highlight } from "../sql/highlight.js";
 import { locateError, splitStatements, withoutPosition } from "../sql/script.js";
 import { button, pageHeader } from "../ui/controls.js";
 import { openForm } from "../ui/dialog.js";
 import { h, render } from "../ui/dom.js";
-import { plural } from "../ui/format.js";
 import { emptyState, errorNotice, loadingState, notice } from "../ui/states.js";
+import { currentPasswordField } from "../users/forms.js";
 import { loadDraft, saveDraft } from "./draft.js";
 import { Editor } from "./editor.js";
 import { addToHistory, clearHistory, loadHistory } from "./history.js";
 import { resultView } from "./result.js";
+import { runProgress, runSummary, STOPPED } from "./run-status.js";
+import { activeRun, dismissRun, latestRun, onRunChanged, startRun } from "./run.js";
+import { chosenZone } from "./zone.js";
 
-const ROWS_MAX = 10_000;
+/** @typedef {import("./run.js").Run} Run */
+
 const EXAMPLES = ["SHOW DATABASES", "SHOW TIMESERIES LIMIT 100", "SELECT LAST * FROM root.**"];
 
 /** @type {import("../app/route.js").Page} */
@@ -22,76 +26,83 @@ export function queryPage(_parameters, signal) {
   const toolbar = h("footer", { class: "row" });
   const output = h("div", { class: "output" });
   const history = h("section", { class: "card query-history" });
-  /** Ends the current run, and releases its result. */
-  let current = new AbortController();
-  let running = false;
+  /** Releases the result that is shown. */
+  let shown = new AbortController();
+  /** @type {Run | null} */
+  let shownRun = null;
 
   function run() {
     const { text, selection } = editor;
     const script = text.slice(selection.start, selection.end);
-    const statements = splitStatements(script);
-    if (running || statements.length === 0) {
+    const statements = splitStatements(script).map(({ start, end }) => ({
+      start: selection.start + start,
+      end: selection.start + end,
+    }));
+    if (activeRun() || statements.length === 0) {
       return;
     }
-    const proceed = () => void runScript(text, selection);
+    const proceed = (/** @type {string | undefined} */ password) => {
+      addToHistory(script.trim());
+      drawHistory();
+      editor.clearError();
+      void startRun(text, statements, password);
+    };
     const destructive = statements
-      .map(({ start, end }) => script.slice(start, end))
+      .map(({ start, end }) => text.slice(start, end))
       .filter(isDestructive);
     if (destructive.length > 0) {
       confirmStatements(destructive, proceed);
     } else {
-      proceed();
+      proceed(undefined);
     }
   }
 
-  /**
-   * @param {string} text of the editor
-   * @param {import("../sql/script.js").Span} selection the part to run
-   */
-  async function runScript(text, selection) {
-    const script = text.slice(selection.start, selection.end);
-    const statements = splitStatements(script);
-    current.abort();
-    current = new AbortController();
-    const request = AbortSignal.any([signal, current.signal]);
-    addToHistory(script.trim());
-    editor.clearError();
-    output.replaceChildren(loadingState());
-    running = true;
-    draw();
-    for (const [done, { start, end }] of statements.entries()) {
-      const sql = script.slice(start, end);
-      try {
-        const startedAt = performance.now();
-        const result = await execute(sql, { signal: request, rowLimit: ROWS_MAX });
-        if (done === statements.length - 1) {
-          output.replaceChildren(resultView(result, performance.now() - startedAt, request));
-        }
-      } catch (error) {
-        if (error instanceof ApiError && error.code && editor.text === text) {
-          const span = locateError(sql, error.message);
-          const offset = selection.start + start;
-          editor.markError({ start: offset + span.start, end: offset + span.end });
-          error.message = withoutPosition(error.message);
-        }
-        showFailure(request.aborted ? null : error, done);
-        break;
+  /** An outcome that this page has shown needs no banner on the next screen, unless the logout has caused it. */
+  function dismissShownRun() {
+    if (shownRun && !(shownRun.login.aborted && shownRun.outcome?.kind === "stopped")) {
+      dismissRun();
+    }
+  }
+
+  function drawRun() {
+    const latest = (shownRun = ownRun());
+    shown.abort();
+    shown = new AbortController();
+    drawToolbar();
+    if (!latest) {
+      output.replaceChildren(
+        emptyState("query", "Run a statement", "Its result appears here as a table or a chart."),
+      );
+    } else if (!latest.outcome) {
+      render(output, latest.statements.length > 1 ? runProgress(latest) : loadingState());
+    } else {
+      output.replaceChildren(outcomeView(latest, latest.outcome));
+      if (latest.statements.length > 1) {
+        output.append(h("p", { class: "muted" }, runSummary(latest)));
       }
     }
-    running = false;
-    draw();
   }
 
   /**
-   * @param {unknown} error null if the user stopped waiting
-   * @param {number} done the number of statements that succeeded before
+   * @param {Run} ended
+   * @param {import("./run.js").Outcome} outcome
    */
-  function showFailure(error, done) {
-    const stopped = "Stopped waiting. The node may still complete the statement.";
-    output.replaceChildren(error === null ? notice("info", stopped) : errorNotice(error));
-    if (done > 0) {
-      output.append(notice("info", `${plural(done, "earlier statement")} succeeded.`));
+  function outcomeView({ text, statements, done }, outcome) {
+    if (outcome.kind === "done") {
+      const { result, elapsedMs } = outcome;
+      return resultView(result, elapsedMs, chosenZone(), AbortSignal.any([signal, shown.signal]));
     }
+    if (outcome.kind === "stopped") {
+      return notice("info", STOPPED);
+    }
+    const { error } = outcome;
+    const failed = statements[done];
+    if (!(error instanceof ApiError && error.code && failed && editor.text === text)) {
+      return errorNotice(error);
+    }
+    const { start, end } = locateError(text.slice(failed.start, failed.end), error.message);
+    editor.markError({ start: failed.start + start, end: failed.start + end });
+    return errorNotice(new ApiError(withoutPosition(error.message), error.code));
   }
 
   /** @param {string} text */
@@ -103,16 +114,12 @@ export function queryPage(_parameters, signal) {
     return h("button", { class: "plain", title: text, onclick }, h("code", {}, highlight(text)));
   }
 
-  function draw() {
-    const entries = loadHistory();
-    const clear = () => {
-      clearHistory();
-      draw();
-    };
+  function drawToolbar() {
+    const running = activeRun();
     render(
       toolbar,
       running
-        ? button("Cancel", () => current.abort(), { icon: "close" })
+        ? button("Cancel", running.cancel, { icon: "close" })
         : button("Run", run, { icon: "start", style: "primary" }),
       h(
         "span",
@@ -122,7 +129,20 @@ export function queryPage(_parameters, signal) {
         h("kbd", {}, "Enter"),
         " runs the selection, or all statements",
       ),
+      h(
+        "span",
+        { class: "row end muted", title: "SET TIME_ZONE changes it for this page." },
+        `Time zone: ${chosenZone() ?? browserZone()}`,
+      ),
     );
+  }
+
+  function drawHistory() {
+    const entries = loadHistory();
+    const clear = () => {
+      clearHistory();
+      drawHistory();
+    };
     render(
       history,
       h(
@@ -135,10 +155,10 @@ export function queryPage(_parameters, signal) {
     );
   }
 
-  draw();
-  output.append(
-    emptyState("query", "Run a statement", "Its result appears here as a table or a chart."),
-  );
+  onRunChanged(drawRun, signal);
+  signal.addEventListener("abort", dismissShownRun);
+  drawRun();
+  drawHistory();
   queueMicrotask(() => editor.focus());
   return h(
     "div",
@@ -154,11 +174,18 @@ export function queryPage(_parameters, signal) {
   );
 }
 
+/** Returns the latest run, unless it belongs to an earlier login. */
+function ownRun() {
+  const run = latestRun();
+  return run && !run.login.aborted ? run : null;
+}
+
 /**
  * @param {string[]} statements
- * @param {() => void} onConfirmed
+ * @param {(password: string | undefined) => void} onConfirmed
  */
 function confirmStatements(statements, onConfirmed) {
+  const password = statements.some(changesPassword) ? currentPasswordField() : null;
   openForm({
     title:
       statements.length === 1
@@ -168,16 +195,17 @@ function confirmStatements(statements, onConfirmed) {
       h(
         "p",
         {},
-        "This deletes or overwrites something, and cannot be undone. Nothing has run yet.",
+        "This can delete or overwrite something, and cannot be undone. Nothing has run yet.",
       ),
       h(
         "div",
         { class: "statements" },
         statements.map((sql) => h("div", { class: "snippet" }, h("code", {}, highlight(sql)))),
       ),
+      password?.element,
     ],
     action: "Run anyway",
     style: "danger",
-    onSubmit: async () => onConfirmed(),
+    onSubmit: async () => onConfirmed(password?.input.value),
   });
 }

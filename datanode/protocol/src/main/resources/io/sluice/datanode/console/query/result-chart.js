@@ -19,9 +19,10 @@ const SERIES_COLUMN =
 
 /**
  * @param {import("../app/api.js").Result} result
+ * @param {string | undefined} zone of the time axis, if not the browser's
  * @param {AbortSignal} signal
  */
-export function resultChart({ columns, rows }, signal) {
+export function resultChart({ columns, rows }, zone, signal) {
   const plottable = [...columns.entries()].filter(([, { type }]) => isPlottable(type));
   if (
     columns[0]?.type !== "TIMESTAMP" ||
@@ -59,6 +60,7 @@ export function resultChart({ columns, rows }, signal) {
   const chart = new Chart(
     {
       label: "Chart of the result",
+      zone,
       onZoom: (zoomed) => chart.draw(times, lines, zoomed ?? whole, timestamps),
     },
     signal,

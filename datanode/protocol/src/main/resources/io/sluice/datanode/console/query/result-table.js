@@ -6,8 +6,11 @@ import { isNumeric } from "./values.js";
 
 const COLUMNS_MAX = 200;
 
-/** @param {import("../app/api.js").Result} result */
-export function resultTable({ columns, rows }) {
+/**
+ * @param {import("../app/api.js").Result} result
+ * @param {string} [zone] the browser's by default
+ */
+export function resultTable({ columns, rows }, zone) {
   const element = h("div", { class: "result-table" });
   // SELECT LAST returns its values as text, with their type in another column.
   const isLast = columns.map(({ name }) => name).join() === "Time,Timeseries,Value,DataType";
@@ -17,7 +20,8 @@ export function resultTable({ columns, rows }) {
     columns: columns.slice(0, COLUMNS_MAX).map(({ name, type }, i) => ({
       title: name,
       style: styleOf(type),
-      cell: (row) => cell(row[i] ?? null, isLast && name === "Value" ? (row[i + 1] ?? type) : type),
+      cell: (row) =>
+        cell(row[i] ?? null, isLast && name === "Value" ? (row[i + 1] ?? type) : type, zone),
     })),
     redraw: draw,
   });
@@ -46,11 +50,12 @@ function styleOf(type) {
 /**
  * @param {string | null} value
  * @param {string} type
+ * @param {string | undefined} zone
  */
-function cell(value, type) {
+function cell(value, type, zone) {
   if (value === null) {
     return h("span", { class: "null" }, "null");
   }
-  const shown = type === "TIMESTAMP" ? formatTimestamp(value) : formatValue(value, type);
+  const shown = type === "TIMESTAMP" ? formatTimestamp(value, zone) : formatValue(value, type);
   return shown === value ? value : h("span", { title: value }, shown);
 }

@@ -13,9 +13,10 @@ let view = "Table";
 /**
  * @param {import("../app/api.js").Result} result
  * @param {number} elapsedMs
+ * @param {string | undefined} zone in which times are shown, if not the browser's
  * @param {AbortSignal} signal
  */
-export function resultView(result, elapsedMs, signal) {
+export function resultView(result, elapsedMs, zone, signal) {
   const elapsed = formatElapsed(elapsedMs);
   if (result.columns.length === 0) {
     return notice("ok", `Done in ${elapsed}. ${result.note}`);
@@ -47,9 +48,9 @@ export function resultView(result, elapsedMs, signal) {
     if (isEmpty) {
       body.replaceChildren(emptyState("search", "No rows", "Check the paths and the time range."));
     } else if (view === "Chart") {
-      body.replaceChildren(resultChart(result, AbortSignal.any([signal, shown.signal])));
+      body.replaceChildren(resultChart(result, zone, AbortSignal.any([signal, shown.signal])));
     } else {
-      body.replaceChildren(resultTable(result));
+      body.replaceChildren(resultTable(result, zone));
     }
   }
 

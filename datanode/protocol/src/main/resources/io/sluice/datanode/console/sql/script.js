@@ -2,11 +2,12 @@
 
 /**
  * @typedef {{start: number, end: number}} Span Offsets in a text; the end is exclusive.
- * @typedef {Span & {kind: "string" | "name" | "number" | "keyword" | "other"}} Token
+ * @typedef {Span & {kind: "comment" | "string" | "name" | "number" | "keyword" | "other"}} Token
  */
 
-/** Quoted text, which may be unterminated; a word or path; or one other character. */
-const TOKEN = /'(?:[^']|'')*'?|"(?:[^"]|"")*"?|`(?:[^`]|``)*`?|[\p{L}\p{N}_:@#${}.]+|\S/gu;
+/** A comment or quoted text, which may be unterminated; a word or path; or one other character. */
+const TOKEN =
+  /--[^\r\n]*|\/\*[^]*?(?:\*\/|$)|'(?:[^']|'')*'?|"(?:[^"]|"")*"?|`(?:[^`]|``)*`?|[\p{L}\p{N}_:@#${}.]+|\S/gu;
 
 /** The start of a syntax error's message. */
 const POSITION = /^[^:]*: line (\d+):(\d+) /;
@@ -40,6 +41,9 @@ export function tokenize(text) {
  * @returns {Token["kind"]}
  */
 function kindOf(word) {
+  if (/^(?:--|\/\*[^]*\*\/$)/.test(word)) {
+    return "comment";
+  }
   if (/^['"]/.test(word)) {
     return "string";
   }
@@ -53,7 +57,20 @@ function kindOf(word) {
 }
 
 /**
- * Returns the statements of a script, without the semicolons and blanks between them.
+ * Returns the tokens of a statement with one blank between them.
+ * @param {string} statement
+ * @param {Token["kind"][]} omitted
+ */
+export function joinTokens(statement, omitted) {
+  return tokenize(statement)
+    .filter(({ kind }) => !omitted.includes(kind))
+    .map(({ start, end }) => statement.slice(start, end))
+    .join(" ");
+}
+
+/**
+ * Returns the statements of a script, without the semicolons, blanks and comments before them. A final comment stays,
+ * because the node rejects one that may be meant as a subtraction.
  * @param {string} text
  */
 export function splitStatements(text) {
@@ -61,12 +78,12 @@ export function splitStatements(text) {
   const statements = [];
   /** @type {Span | null} */
   let current = null;
-  for (const { start, end } of tokenize(text)) {
+  for (const { start, end, kind } of tokenize(text)) {
     if (text[start] === ";") {
       current = null;
     } else if (current) {
       current.end = end;
-    } else {
+    } else if (kind !== "comment") {
       current = { start, end };
       statements.push(current);
     }

@@ -34,6 +34,7 @@ import { formatTime, formatTimestamp } from "./format.js";
 /**
  * @typedef {object} ChartOptions
  * @property {string} label describes the chart for screen readers
+ * @property {string} [zone] of the time axis; the browser's by default
  * @property {(value: number) => string} [formatAmount] for amounts, whose axis starts at zero
  * @property {(interval: Interval | null) => void} [onZoom] null resets the zoom
  */
@@ -106,11 +107,12 @@ export class Chart {
 
   /** @returns {uPlot.Options} */
   #plotOptions() {
-    const { formatAmount, onZoom } = this.#options;
+    const { formatAmount, onZoom, zone } = this.#options;
     const scales = [...new Set(this.#scales)];
     return {
       ...sizeOf(this.element),
       ms: 1,
+      ...(zone && { tzDate: (ms) => uPlot.tzDate(new Date(ms), zone) }),
       padding: [12, 20, 0, 0],
       legend: { show: false },
       cursor: { y: false, drag: { x: Boolean(onZoom), setScale: false, dist: 4 } },
@@ -165,10 +167,15 @@ export class Chart {
       const at = pointAt(line.values, index);
       return at < 0 ? [] : [{ line, at }];
     });
+    const { zone } = this.#options;
     const timestamp = this.#timestamps.get(time);
     render(
       this.#tooltip,
-      h("time", {}, timestamp ? formatTimestamp(timestamp) : formatTime(Math.floor(time))),
+      h(
+        "time",
+        {},
+        timestamp ? formatTimestamp(timestamp, zone) : formatTime(Math.floor(time), zone),
+      ),
       entries.map(({ line: { color, label, text }, at }) =>
         h("div", {}, swatch(color), h("span", {}, label), h("strong", {}, text(at))),
       ),

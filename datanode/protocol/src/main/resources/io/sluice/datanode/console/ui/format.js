@@ -93,24 +93,42 @@ export function formatElapsed(ms) {
 }
 
 /**
- * Formats a time in the browser's time zone, as in `2026-03-01 08:00:00.250`. A time that is
- * outside the calendar remains a number.
+ * Formats a time as in `2026-03-01 08:00:00.250`. A time that is outside the calendar remains a number.
  * @param {number} ms since 1970
+ * @param {string} [zone] the browser's by default
  */
-export function formatTime(ms) {
-  const local = new Date(ms - new Date(ms).getTimezoneOffset() * 60_000);
+export function formatTime(ms, zone) {
+  const local = new Date(ms + offsetMs(new Date(ms), zone));
   return Number.isNaN(local.getTime())
     ? String(ms)
     : local.toISOString().replace("T", " ").replace("Z", "");
 }
 
 /**
+ * Returns how far the clocks of a zone are ahead of UTC.
+ * @param {Date} date
+ * @param {string | undefined} timeZone
+ */
+function offsetMs(date, timeZone) {
+  if (timeZone === undefined || Number.isNaN(date.getTime())) {
+    return date.getTimezoneOffset() * -60_000;
+  }
+  const text = date.toLocaleDateString("en", { timeZone, timeZoneName: "longOffset" });
+  const [, sign, hours = 0, minutes = 0, seconds = 0] =
+    /GMT([+-])(\d+):(\d+)(?::(\d+))?/.exec(text) ?? [];
+  return (
+    (sign === "-" ? -1000 : 1000) * (Number(hours) * 3600 + Number(minutes) * 60 + Number(seconds))
+  );
+}
+
+/**
  * Like {@link formatTime}, for a timestamp of a result, with all digits of the cluster's precision.
  * @param {string} timestamp
+ * @param {string} [zone]
  */
-export function formatTimestamp(timestamp) {
+export function formatTimestamp(timestamp, zone) {
   const { ms, digits } = splitTimestamp(timestamp);
-  const shown = formatTime(ms);
+  const shown = formatTime(ms, zone);
   return shown === String(ms) ? timestamp : shown + digits;
 }
 

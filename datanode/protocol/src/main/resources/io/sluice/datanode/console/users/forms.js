@@ -25,12 +25,25 @@ function passwordFields() {
   };
 }
 
+/** The input with which the user who is logged in confirms the change of any password. */
+export function currentPasswordField() {
+  const input = h("input", {
+    name: "current",
+    type: "password",
+    autocomplete: "current-password",
+    required: true,
+  });
+  return { element: field(`Current password of ${currentLogin()?.user}`, input), input };
+}
+
 /** @param {string} user */
 export function changePassword(user) {
+  const current = currentPasswordField();
   const password = passwordFields();
   openForm({
     title: `Change the password of ${user}`,
     content: [
+      current.element,
       password.element,
       h(
         "small",
@@ -41,7 +54,9 @@ export function changePassword(user) {
     action: "Change password",
     onSubmit: async () => {
       const isOwn = user === currentLogin()?.user;
-      await execute(`ALTER USER ${quoteName(user)} SET PASSWORD ${password.quoted()}`);
+      await execute(`ALTER USER ${quoteName(user)} SET PASSWORD ${password.quoted()}`, {
+        password: current.input.value,
+      });
       if (isOwn) {
         forgetLogin("Your password has been changed. Log in again.");
       }
