@@ -159,7 +159,11 @@ class ConsoleStatementsIT extends PageSteps {
 
   @Test
   void aTabShowsTheLoginOfAnotherAndRunsNoStatementAsThatUser() throws Exception {
-    run(node, "CREATE DATABASE root.tabs", "CREATE USER ann 'a-password'", "GRANT WRITE ON root.** TO USER ann");
+    run(
+        node,
+        "CREATE DATABASE root.tabs",
+        "CREATE USER ann 'a-password'",
+        "GRANT WRITE ON root.** TO USER ann");
     switchUser(node, "ann", "a-password");
     open(node, "query");
     startHeldScript("root.tabs.d");
