@@ -206,6 +206,7 @@ public final class Session implements AutoCloseable {
     return new StatementContext(
         account,
         zone,
+        this::setZone,
         memory,
         cause -> rejections.record("LOAD", 1, WriteOutcome.refused(cause)),
         audit);
