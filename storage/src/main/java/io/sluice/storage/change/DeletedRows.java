@@ -1,5 +1,6 @@
 package io.sluice.storage.change;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesInfo;
@@ -91,7 +92,8 @@ public record DeletedRows(LocalRegion region, RegionReader reader) {
   private TimeRange outermost(
       RegionView parts, SeriesInfo series, TimeRange times, boolean descending)
       throws StatusException {
-    OptionalLong time = reader.firstTime(parts, series, times, descending);
+    // A write does not depend on the memory for queries.
+OptionalLong time = Reservation.uncounted().run(() -> reader.firstTime(parts, series, times, descending));
     return time.isEmpty() ? TimeRange.NONE : new TimeRange(time.getAsLong(), time.getAsLong());
   }
 }

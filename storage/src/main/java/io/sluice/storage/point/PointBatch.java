@@ -15,6 +15,17 @@ import org.apache.tsfile.utils.Binary;
  * and are shared: readers never write to them.
  */
 public record PointBatch(TSDataType type, long[] times, Object values, int count) {
+  /** The heap of a timestamp with the widest value or a reference. */
+  public static final int POINT_BYTES = 2 * Long.BYTES;
+
+  /** The heap of a text or blob without its content. */
+  public static final int BINARY_BYTES = 40;
+
+  /** Returns the heap of a text or blob. */
+  public static long heapBytes(Binary text) {
+    return (long) BINARY_BYTES + text.getLength();
+  }
+
   public boolean[] booleans() {
     return (boolean[]) values;
   }

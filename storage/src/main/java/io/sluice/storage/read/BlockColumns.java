@@ -24,8 +24,6 @@ import org.apache.tsfile.utils.Binary;
  * columns of the block, as clients expect. Not thread-safe.
  */
 final class BlockColumns {
-  /** Heap of a value's object, header and reference. */
-  private static final int BINARY_BYTES = 40;
 
   private final ScanOrder order;
   private final List<TSDataType> types;
@@ -78,7 +76,7 @@ final class BlockColumns {
     present[column] += count;
     if (source instanceof Binary[] binaries) {
       for (int i = from; i < from + count; i++) {
-        binaryBytes += BINARY_BYTES + binaries[i].getLength();
+        binaryBytes += PointBatch.heapBytes(binaries[i]);
       }
     }
   }
@@ -117,7 +115,7 @@ final class BlockColumns {
     } else {
       Binary binary = source.getBinary(position);
       ((Binary[]) target)[row] = binary;
-      binaryBytes += BINARY_BYTES + binary.getLength();
+      binaryBytes += PointBatch.heapBytes(binary);
     }
   }
 
@@ -143,21 +141,35 @@ final class BlockColumns {
     }
   }
 
+  /** Returns the heap of the result of {@link #build}. */
+  long heapBytes() {
+    return BlockSizes.of(isSparse() ? rows : rowsMax, types.size()) + binaryBytes;
+  }
+
+  /** A block that is mostly unused gets shorter arrays, because an operator may keep it. */
+  private boolean isSparse() {
+    return rows < rowsMax / 2;
+  }
+
   /** The rows as a block, at least one. This must not be used any more. */
   TsBlock build() {
     Column[] columns = new Column[types.size()];
     for (int i = 0; i < columns.length; i++) {
       columns[i] = column(i);
     }
-    return new TsBlock(rows, new TimeColumn(rows, times), columns);
+    return new TsBlock(
+        rows, new TimeColumn(rows, isSparse() ? Arrays.copyOf(times, rows) : times), columns);
   }
 
   private Column column(int column) {
     Object own = values[column];
     Optional<boolean[]> nulls =
         present[column] == rows ? Optional.empty() : Optional.of(nulls(column));
-    if (own == null) {
+    if (own == null || isSparse()) {
       own = PointBatch.newValues(types.get(column), rows);
+      if (values[column] != null) {
+        System.arraycopy(values[column], 0, own, 0, rows);
+      }
     }
     if (own instanceof double[] doubles) {
       return new DoubleColumn(rows, nulls, doubles);
@@ -175,7 +187,7 @@ final class BlockColumns {
 
   private boolean[] nulls(int column) {
     if (missing[column] != null) {
-      return missing[column];
+      return isSparse() ? Arrays.copyOf(missing[column], rows) : missing[column];
     }
     boolean[] all = new boolean[rows];
     Arrays.fill(all, true);

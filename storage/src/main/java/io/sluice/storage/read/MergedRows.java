@@ -1,5 +1,6 @@
 package io.sluice.storage.read;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusException;
 import io.sluice.storage.read.series.KeyedPoints;
 import io.sluice.storage.read.series.ScanOrder;
@@ -18,6 +19,7 @@ public final class MergedRows implements RowBlocks {
   private final List<BlockInput> blocks = new ArrayList<>();
   private final Together together;
   private final RowMerge merge;
+  private final Reservation memory = Reservation.open();
 
   /** Reads one input's next rows. */
   @FunctionalInterface
@@ -78,11 +80,11 @@ public final class MergedRows implements RowBlocks {
     for (Input input : inputs) {
       blocks.add(new BlockInput(input, order));
     }
-    this.merge = new RowMerge(order, List.copyOf(types), blocks, options, this::readAhead);
+    this.merge = new RowMerge(order, List.copyOf(types), blocks, options, this::readAhead, memory);
   }
 
   /** Reads the next block of each input that has no rows left, before the merge asks for keys. */
-  private void readAhead() throws StatusException {
+  private boolean readAhead() throws StatusException {
     List<Reader> readers = new ArrayList<>();
     for (BlockInput block : blocks) {
       if (block.keys == null && !block.ended) {
@@ -92,6 +94,7 @@ public final class MergedRows implements RowBlocks {
     if (!readers.isEmpty()) {
       together.read(readers);
     }
+    return true;
   }
 
   @Override
@@ -106,6 +109,7 @@ public final class MergedRows implements RowBlocks {
 
   @Override
   public void close() {
+    memory.close();
     RuntimeException failure = null;
     for (Input input : inputs) {
       try {

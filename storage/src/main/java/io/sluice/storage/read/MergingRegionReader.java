@@ -1,5 +1,6 @@
 package io.sluice.storage.read;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.storage.point.SeriesKey;
@@ -13,8 +14,6 @@ import io.sluice.storage.rollup.Rollups;
 import io.sluice.storage.tsfile.read.ChunkSpan;
 import io.sluice.storage.tsfile.read.FileKey;
 import io.sluice.storage.tsfile.read.SealedFileReader;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
@@ -45,26 +44,28 @@ public final class MergingRegionReader implements RegionReader {
 
   @Override
   public RowBlocks scan(RegionView view, ScanRequest request) throws StatusException {
+    Reservation memory = Reservation.open();
     try {
-      return new ScannedRows(view, open(view, request), request.limitRows());
+      return new ScannedRows(view, open(view, request, memory), request.limitRows(), memory);
     } catch (RuntimeException | Error e) {
       view.close();
       throw e;
     }
   }
 
-  private NextRows open(RegionView view, ScanRequest request) {
+  private NextRows open(RegionView view, ScanRequest request, Reservation memory) {
     ScanOrder order = ScanOrder.of(request.descending());
-    var sources = new ScanSources(view, files, knowledge, request.times(), order);
+    var sources = new ScanSources(view, files, knowledge, request.times(), order, memory);
     if (request.columns().size() == 1 && request.limitRows() == 1) {
-      return rowsMax -> firstRow(sources, request, order);
+      return rowsMax -> firstRow(sources, request, order, memory);
     }
     return request.columns().size() > options.openColumnsMax()
-        ? new WideRows(sources, request, options)
-        : openColumns(sources, request, order);
+        ? new WideRows(sources, request, options, memory)
+        : new NarrowRows(sources, request, options, memory);
   }
 
-  private static TsBlock firstRow(ScanSources sources, ScanRequest request, ScanOrder order)
+  private static TsBlock firstRow(
+      ScanSources sources, ScanRequest request, ScanOrder order, Reservation memory)
       throws StatusException {
     KeyedPoints point =
         sources.firstPoints().find(request.columns().get(0), request.types().get(0));
@@ -74,18 +75,8 @@ public final class MergingRegionReader implements RegionReader {
     var row = new BlockColumns(order, request.types(), 1);
     row.addRows(new long[] {point.firstKey()}, 1);
     row.set(0, 0, point.values(), point.from(), 1);
+    memory.resize(row.heapBytes());
     return row.build();
-  }
-
-  /** A reader that holds a decoded page for each column, so that nothing is read twice. */
-  private NextRows openColumns(ScanSources sources, ScanRequest request, ScanOrder order) {
-    List<ScanColumn> columns = new ArrayList<>();
-    for (int i = 0; i < request.columns().size(); i++) {
-      SeriesKey key = request.columns().get(i);
-      TSDataType type = request.types().get(i);
-      columns.add(new ScanColumn(sources.merged(key, type, Integer.MAX_VALUE), i));
-    }
-    return new RowMerge(order, request.types(), columns, options, () -> {})::next;
   }
 
   /** Where a scan's blocks come from. */
@@ -97,9 +88,14 @@ public final class MergingRegionReader implements RegionReader {
   @Override
   public TsBlock summarize(RegionView view, SummaryScan request) throws StatusException {
     ScanOrder order = ScanOrder.of(request.firstIn() == ScanOrder.DESCENDING);
-    return new SummaryRows(
-            request, new ScanSources(view, files, knowledge, request.scan().times(), order))
-        .read();
+    try (Reservation memory = Reservation.open()) {
+      // The summaries of each series exist beside the rows that are made of them.
+      memory.add(2 * request.answerBytes());
+      return new SummaryRows(
+              request,
+              new ScanSources(view, files, knowledge, request.scan().times(), order, memory))
+          .read();
+    }
   }
 
   @Override
@@ -113,10 +109,12 @@ public final class MergingRegionReader implements RegionReader {
   private static final class ScannedRows implements RowBlocks {
     private final RegionView view;
     private final NextRows rows;
+    private final Reservation memory;
     private long left;
     private boolean closed;
 
-    ScannedRows(RegionView view, NextRows rows, long limitRows) {
+    ScannedRows(RegionView view, NextRows rows, long limitRows, Reservation memory) {
+      this.memory = memory;
       this.view = view;
       this.rows = rows;
       this.left = limitRows == 0 ? Long.MAX_VALUE : limitRows;
@@ -139,6 +137,7 @@ public final class MergingRegionReader implements RegionReader {
     public void close() {
       if (!closed) {
         closed = true;
+        memory.close();
         view.close();
       }
     }

@@ -18,9 +18,6 @@ public record ReadOptions(
   /** Threads that read for one query at a time, and regions that it has open between its blocks. */
   public static final int READERS_MAX = 5;
 
-  /** Heap for a series with a reader: a decoded page, and points merged from several sources. */
-  static final int OPEN_COLUMN_BYTES = 64 << 10;
-
   private static final int OPEN_COLUMNS_MAX = 64;
   private static final int WIDE_BYTES_MAX = 8 << 20;
 

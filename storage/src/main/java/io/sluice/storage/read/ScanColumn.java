@@ -16,12 +16,18 @@ final class ScanColumn implements RowMerge.Input {
     this.column = column;
   }
 
-  @Override
-  public KeyedPoints keys() throws StatusException {
-    if (points == null && !ended) {
-      points = series.next();
-      ended = points == null;
+  /** Reads the next points if all have been taken, and returns whether it did. */
+  boolean load() throws StatusException {
+    if (points != null || ended) {
+      return false;
     }
+    points = series.next();
+    ended = points == null;
+    return true;
+  }
+
+  @Override
+  public KeyedPoints keys() {
     return points;
   }
 

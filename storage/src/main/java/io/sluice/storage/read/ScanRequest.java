@@ -23,6 +23,15 @@ public record ScanRequest(
     long limitRows) {
   private static final TimeRange NONE = new TimeRange(Long.MAX_VALUE, Long.MIN_VALUE);
 
+  /** Estimates the heap of a block of the result, of which a single row can be larger. */
+  public long usualBlockBytes() {
+    ReadOptions usual = ReadOptions.DEFAULT;
+    long rows = limitRows == 0 ? usual.blockRowsMax() : Math.min(limitRows, usual.blockRowsMax());
+    return rows > 1 && types.stream().anyMatch(TSDataType::isBinary)
+        ? usual.blockBytesMax()
+        : Math.min(usual.blockBytesMax(), BlockSizes.of(rows, columns.size()));
+  }
+
   /** The same request, limited to its first rows. */
   public ScanRequest upTo(long rows) {
     return with(times, limitRows == 0 ? rows : Math.min(limitRows, rows));

@@ -4,6 +4,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.read.series.FirstPoints;
 import io.sluice.storage.read.series.KeyedPoints;
+import io.sluice.storage.read.series.MergedSeries;
 import io.sluice.storage.read.series.PaneColumns;
 import io.sluice.storage.read.series.Panes;
 import io.sluice.storage.read.series.ScanOrder;
@@ -103,13 +104,15 @@ final class SummaryRows {
     var summaries =
         new SummarizedSeries(
             type, request.panes(), request.statistics(), request.steps(), rowsMax, lastStart);
-    return summaries.read(
+    try (MergedSeries series =
         sources.summarized(
             scan.columns().get(place),
             type,
             request.querySeries(),
             summaries.neededDetail(),
-            needsRollup(type)));
+            needsRollup(type))) {
+      return summaries.read(series);
+    }
   }
 
   /** Returns whether the rollup of a file is likely to save work, given the times of the file. */

@@ -27,6 +27,15 @@ public record SummaryScan(
     return new SummaryScan(other, panes, statistics, steps, querySeries);
   }
 
+  /** Returns the most heap that the answer takes. */
+  public long answerBytes() {
+    double span = (double) scan.times().last() - (double) scan.times().first();
+    double rows = panes.stepMs() == 0 ? 1 : Math.max(0, span) / (double) panes.stepMs() + 2;
+    long rowsMax = scan.limitRows() == 0 ? Integer.MAX_VALUE : scan.limitRows();
+    return BlockSizes.of(
+        Math.min((long) rows, rowsMax), (long) scan.columns().size() * statistics.size());
+  }
+
   /** Types of the columns. */
   public List<TSDataType> types() {
     return Statistic.types(scan.types(), statistics);

@@ -1,6 +1,6 @@
 package io.sluice.storage.read;
 
-import io.sluice.common.status.StatusCode;
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.PointBatch;
@@ -12,7 +12,6 @@ import io.sluice.storage.read.series.ScanSources;
 import java.util.Arrays;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
-import org.apache.tsfile.utils.Binary;
 
 /**
  * Reads rows of so many series that there is no memory for a reader and a page of each. For every
@@ -28,8 +27,6 @@ final class WideRows implements MergingRegionReader.NextRows {
   /** Heap for a series' arrays and objects, however few points they hold. */
   private static final int COLUMN_BYTES = 160;
 
-  private static final int BINARY_BYTES = 40;
-
   /** A block has at least this many rows, since each block reads every series. */
   private static final int ROWS_MIN = 8;
 
@@ -40,6 +37,7 @@ final class WideRows implements MergingRegionReader.NextRows {
   private final ReadOptions options;
   private final ScanOrder order;
   private final KeyUnion union = new KeyUnion();
+  private final Reservation memory;
   private TimeRange left;
 
   /**
@@ -51,7 +49,14 @@ final class WideRows implements MergingRegionReader.NextRows {
   /** Bytes of the texts gathered for one block. */
   private long textBytes;
 
-  WideRows(ScanSources sources, ScanRequest request, ReadOptions options) {
+  /** The heap of the points that were gathered for one block, including their texts. */
+  private long gatheredBytes;
+
+  /** The rows to try for the next block, after those of the last one had too much text. */
+  private int textRowsMax = Integer.MAX_VALUE;
+
+  WideRows(ScanSources sources, ScanRequest request, ReadOptions options, Reservation memory) {
+    this.memory = memory;
     this.sources = sources;
     this.request = request;
     this.options = options;
@@ -64,12 +69,16 @@ final class WideRows implements MergingRegionReader.NextRows {
     while (!left.empty()) {
       sources.narrow(left);
       long horizon = sources.keyAfterFiles(filesPerBlock);
-      int rows = (int) Math.min(rowsMax, usualRows());
+      int rows = (int) Math.min(rowsMax, Math.min(textRowsMax, usualRows()));
       KeyedPoints[] columns = gather(rows, horizon);
       while (columns == null) {
-        rows = fewerThan(rows);
+        rows = (rows + 3) / 4;
         columns = gather(rows, horizon);
       }
+      textRowsMax =
+          textBytes > options.wideBytesMax() / 2
+              ? rows
+              : (int) Math.min(Integer.MAX_VALUE, 2L * rows);
       boolean full = union.count() == rows;
       left = behind(full ? union.last() : horizon);
       if (!full) {
@@ -84,14 +93,9 @@ final class WideRows implements MergingRegionReader.NextRows {
     return null;
   }
 
-  private int fewerThan(int rows) throws StatusException {
-    if (rows == 1) {
-      throw new StatusException(
-          StatusCode.EXECUTE_ERROR,
-          "the texts of one row are larger than the %d bytes a query may hold: select fewer series"
-              .formatted(options.wideBytesMax()));
-    }
-    return (rows + 3) / 4;
+  /** A single row has no limit besides the memory of the query. */
+  private boolean hasTooMuchText(int rows) {
+    return rows > 1 && textBytes > options.wideBytesMax();
   }
 
   private int usualRows() {
@@ -109,11 +113,12 @@ final class WideRows implements MergingRegionReader.NextRows {
     KeyedPoints[] columns = new KeyedPoints[request.columns().size()];
     union.clear();
     textBytes = 0;
+    gatheredBytes = 0;
     KeyedPoints before = null;
     for (int i = 0; i < columns.length; i++) {
       long lastKey = union.count() == rows ? union.last() : horizon;
       KeyedPoints points = first(i, rows, lastKey, before);
-      if (textBytes > options.wideBytesMax()) {
+      if (hasTooMuchText(rows)) {
         return null;
       }
       if (points != null) {
@@ -130,21 +135,30 @@ final class WideRows implements MergingRegionReader.NextRows {
       throws StatusException {
     SeriesKey key = request.columns().get(column);
     TSDataType type = request.types().get(column);
-    MergedSeries series = sources.merged(key, type, most);
     KeyedPoints all = null;
-    while (all == null || all.count() < most) {
-      KeyedPoints next = series.next(lastKey);
-      if (next == null) {
-        break;
+    try (MergedSeries series = sources.merged(key, type, most)) {
+      while ((all == null || all.count() < most) && !hasTooMuchText(most)) {
+        KeyedPoints next = series.next(lastKey);
+        if (next == null) {
+          break;
+        }
+        int end = RowMerge.endAt(next, lastKey);
+        next = next.upTo(Math.min(end, next.from() + most - (all == null ? 0 : all.count())));
+        if (next.empty()) {
+          break;
+        }
+        reserve(next);
+        all = appended(type, all, next, before);
       }
-      int end = RowMerge.endAt(next, lastKey);
-      next = next.upTo(Math.min(end, next.from() + most - (all == null ? 0 : all.count())));
-      if (next.empty()) {
-        break;
-      }
-      all = appended(type, all, next, before);
     }
     return all;
+  }
+
+  private void reserve(KeyedPoints points) throws StatusException {
+    long texts = points.textBytes();
+    textBytes += texts;
+    gatheredBytes += COLUMN_BYTES + (long) points.count() * PointBatch.POINT_BYTES + texts;
+    memory.resize(gatheredBytes);
   }
 
   private KeyedPoints appended(
@@ -156,11 +170,7 @@ final class WideRows implements MergingRegionReader.NextRows {
       System.arraycopy(all.values(), 0, values, 0, had);
     }
     System.arraycopy(next.values(), next.from(), values, had, next.count());
-    if (values instanceof Binary[] texts) {
-      for (int i = had; i < count; i++) {
-        textBytes += BINARY_BYTES + texts[i].getLength();
-      }
-    }
+
     return new KeyedPoints(keys(all, next, before), values, 0, count);
   }
 
@@ -182,7 +192,8 @@ final class WideRows implements MergingRegionReader.NextRows {
     return keys;
   }
 
-  private TsBlock block(KeyedPoints[] columns) {
+  private TsBlock block(KeyedPoints[] columns) throws StatusException {
+    memory.resize(gatheredBytes + BlockSizes.of(union.count(), columns.length));
     BlockColumns block = new BlockColumns(order, request.types(), union.count());
     int firstRow = block.addRows(union.keys(), union.count());
     for (int i = 0; i < columns.length; i++) {
@@ -192,7 +203,9 @@ final class WideRows implements MergingRegionReader.NextRows {
       }
       columns[i] = null; // the block holds them now
     }
-    return block.build();
+    TsBlock built = block.build();
+    memory.resize(block.heapBytes());
+    return built;
   }
 
   /** The times after a key, in reading order. */

@@ -14,9 +14,9 @@
  * read one after another for every block ({@code WideRows}).
  *
  * <p>Invariants: memory is a page per series and overlapping source, or a few rows of many series,
- * never a series; calls say beforehand what they take, see {@link
- * io.sluice.storage.read.QueryMemory}; of two points at one time that of the later range wins; a
- * count equals the rows a scan would show; what cannot be read is an error, never left out.
+ * never a series; a query reserves it first, see {@link io.sluice.storage.read.QueryMemory}; of two
+ * points at one time that of the later range wins; a count equals the rows a scan would show; what
+ * cannot be read is an error, never left out.
  *
  * <p>Knows nothing of SQL, clients or other nodes.
  */

@@ -35,6 +35,11 @@ public interface RegionView extends AutoCloseable {
 
   Optional<SeriesInfo> series(SeriesKey key);
 
+  /** Returns the number of series of a device, for estimates of memory; 0 if that is unknown. */
+  default int seriesCount(String device) {
+    return 0;
+  }
+
   /** In-memory points of ranges not yet in a file, oldest range first. */
   List<Memory> memory();
 
@@ -141,6 +146,11 @@ public interface RegionView extends AutoCloseable {
 
     /** Sorted points of one series without duplicates, null when it has none here. */
     PointBatch points(SeriesKey key);
+
+    /** Returns the most points that {@link #points} copies, for estimates of memory. */
+    default long copiedPoints(SeriesKey key) {
+      return 0;
+    }
 
     /** Like {@link #points}, but may omit all points except the latest. */
     default PointBatch lastPoints(SeriesKey key) {

@@ -1,5 +1,6 @@
 package io.sluice.storage.read;
 
+import io.sluice.common.memory.Reservation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.status.StatusException;
@@ -61,6 +62,24 @@ public class MergingRegionReaderTest {
 
         assertThat(region.view.closed).isEqualTo(i + 1);
       }
+    }
+  }
+
+  /** With little memory left, a scan changes its method at some row. */
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aScanThatLacksMemoryForItsPagesShowsTheSameAndReleasesAll(long seed) throws Exception {
+    Random random = new Random(seed);
+    RandomRegion region = new RandomRegion(random, TINY, folder);
+    var account = new CountingAccount(1L << (12 + random.nextInt(7)));
+    try (SealedFileReader files = new SealedFileReader(ReadCacheOptions.DEFAULT)) {
+      var reader = new MergingRegionReader(files, new ReadOptions(1 + random.nextInt(20), 4_000));
+      ScanRequest request = request(random, region);
+
+      RowBlocks blocks = Reservation.of(account).run(() -> reader.scan(region.view, request));
+
+      assertThat(rows(blocks, request)).isEqualTo(expected(region, request));
+      assertThat(account.bytes).isZero();
     }
   }
 

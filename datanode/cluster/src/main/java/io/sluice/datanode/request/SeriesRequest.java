@@ -1,11 +1,11 @@
 package io.sluice.datanode.request;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.DataNodeService;
 import io.sluice.common.rpc.SeriesQuery;
 import io.sluice.common.rpc.SeriesResp;
 import io.sluice.common.rpc.SeriesRow;
-import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.storage.point.ListingMeter;
 import io.sluice.storage.point.SeriesInfo;
@@ -14,7 +14,6 @@ import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.point.TagFilter;
 import io.sluice.storage.region.RegionView;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.apache.thrift.TException;
 import org.apache.tsfile.enums.TSDataType;
@@ -54,6 +53,9 @@ public record SeriesRequest(List<PathPattern> patterns, TagFilter filter, Listin
   }
 
   @Override
+public boolean isQuery() { return true; }
+
+@Override
   public Reply<List<SeriesInfo>> ask(DataNodeService.Iface node, String region) throws TException {
     List<String> texts = patterns.stream().map(PathPattern::toString).toList();
     SeriesQuery query = new SeriesQuery(region, texts);
@@ -71,19 +73,14 @@ public record SeriesRequest(List<PathPattern> patterns, TagFilter filter, Listin
             ? new TagFilter(query.getTagKey(), query.getTagValue(), query.isTagContains())
             : null;
     return new SeriesRequest(
-        query.getPatterns().stream().map(PathPattern::parse).toList(), filter, wireLimit());
+        query.getPatterns().stream().map(PathPattern::parse).toList(),
+        filter,
+        SeriesRequest::reserveOnWire);
   }
 
-  /** Limits an answer for another node, in which every series repeats the path of its device. */
-  private static ListingMeter wireLimit() {
-    AtomicLong leftBytes = new AtomicLong(Runtime.getRuntime().maxMemory() / 3);
-    return (device, series) -> {
-      if (leftBytes.addAndGet(-series * (WIRE_BYTES + 2L * device.length())) < 0) {
-        throw new StatusException(
-            StatusCode.EXECUTE_ERROR,
-            "The statement matches more series of one region than fit into a third of the heap. Use a narrower pattern, or raise SLUICE_HEAP.");
-      }
-    };
+  /** Reserves an answer for another node, in which every series repeats the path of its device. */
+  private static void reserveOnWire(String device, int series) throws StatusException {
+    Reservation.current().add(series * (WIRE_BYTES + 2L * device.length()));
   }
 
   public static SeriesResp toWire(List<SeriesInfo> series) {

@@ -45,6 +45,9 @@ public record SummaryRequest(SummaryScan summaries) implements RegionRequest<TsB
   }
 
   @Override
+public boolean isQuery() { return true; }
+
+@Override
   public Reply<TsBlock> ask(DataNodeService.Iface node, String region) throws TException {
     ScanResp answer;
     try {

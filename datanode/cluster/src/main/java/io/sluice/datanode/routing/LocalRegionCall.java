@@ -1,5 +1,6 @@
 package io.sluice.datanode.routing;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.thread.NodeRuntime;
@@ -117,7 +118,8 @@ public final class LocalRegionCall implements RegionCall {
     if (request.writes()) {
       requireWritable(local);
     }
-    return request.answer(new LedRegion(region, local.reader(), local.repairs()));
+    Reservation memory = request.isQuery() ? Reservation.current() : Reservation.uncounted();
+return memory.run(() -> request.answer(new LedRegion(region, local.reader(), local.repairs())));
   }
 
   @Override

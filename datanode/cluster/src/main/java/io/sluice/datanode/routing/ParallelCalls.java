@@ -1,5 +1,6 @@
 package io.sluice.datanode.routing;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.thread.Lane;
 import io.sluice.storage.read.ReadOptions;
@@ -46,7 +47,8 @@ public final class ParallelCalls implements AutoCloseable {
    * @throws StatusException the failure of the first item that failed
    */
   public <A, B> List<B> each(List<A> all, Call<A, B> call) throws StatusException {
-    Batch<A, B> batch = new Batch<>(all, call);
+    Reservation memory = Reservation.current();
+    Batch<A, B> batch = new Batch<>(all, one -> memory.run(() -> call.of(one)));
     for (int i = 1; i < Math.min(all.size(), helpersMax + 1); i++) {
       if (!helpers.offer(batch)) {
         // All threads are busy: those that have begun do the rest.

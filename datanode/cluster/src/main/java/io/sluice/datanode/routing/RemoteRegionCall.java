@@ -1,5 +1,6 @@
 package io.sluice.datanode.routing;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.net.InternalClients;
 import io.sluice.common.rpc.DataNodeLocation;
 import io.sluice.common.rpc.DataNodeService;
@@ -97,9 +98,16 @@ final class RemoteRegionCall implements RegionCall {
   @Override
   public RowBlocks scan(ScanRequest request) throws StatusException, ElsewhereException {
     ScanReq req = ScanMessages.toWire(id.toString(), request);
-    ScanResp first = call(client -> client.openScan(req));
-    check(first.getStatus());
-    return new RemoteRows(node, routes.clients(), routes.executor(), first);
+    Reservation memory = Reservation.open();
+    try {
+      memory.resize(RemoteRows.BLOCK_COPIES * request.usualBlockBytes());
+      ScanResp first = call(client -> client.openScan(req));
+      check(first.getStatus());
+      return new RemoteRows(node, routes.clients(), routes.executor(), first, memory);
+    } catch (StatusException | ElsewhereException | RuntimeException e) {
+      memory.close();
+      throw e;
+    }
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.sluice.datanode.routing;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.net.InternalClients;
 import io.sluice.common.rpc.DataNodeLocation;
 import io.sluice.common.rpc.DataNodeService;
@@ -8,6 +9,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.thread.NodeRuntime;
 import io.sluice.datanode.membership.RemoteFailure;
+import io.sluice.storage.read.BlockSizes;
 import io.sluice.storage.read.RowBlocks;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
@@ -25,10 +27,14 @@ final class RemoteRows implements RowBlocks {
   private static final Logger LOG = LoggerFactory.getLogger(RemoteRows.class);
   private static final long CANCELLATION_POLL_MS = 200;
 
+  /** A block is decoded while the frame and the answer of the next one arrive. */
+  static final int BLOCK_COPIES = 3;
+
   private final DataNodeLocation node;
   private final InternalClients<DataNodeService.Client> clients;
   private final Executor executor;
   private final TsBlockSerde serde = new TsBlockSerde();
+  private final Reservation memory;
 
   /** The scan's id on the other node; null when that has closed it. */
   private Long scanId;
@@ -38,12 +44,15 @@ final class RemoteRows implements RowBlocks {
 
   /**
    * @param first the answer to openScan
+   * @param memory closed with the rows
    */
   RemoteRows(
       DataNodeLocation node,
       InternalClients<DataNodeService.Client> clients,
       Executor executor,
-      ScanResp first) {
+      ScanResp first,
+      Reservation memory) {
+    this.memory = memory;
     this.node = node;
     this.clients = clients;
     this.executor = executor;
@@ -68,10 +77,14 @@ final class RemoteRows implements RowBlocks {
     if (!answer.isSetBlock()) {
       return null;
     }
+    long encodedBytes = answer.getBlock().length;
+    memory.resize(BLOCK_COPIES * encodedBytes);
     if (scanId != null) {
       ahead = fetch(scanId);
     }
-    return serde.deserialize(ByteBuffer.wrap(answer.getBlock()));
+    TsBlock block = serde.deserialize(ByteBuffer.wrap(answer.getBlock()));
+    memory.resize(BlockSizes.of(block) + (ahead == null ? 0 : (BLOCK_COPIES - 1) * encodedBytes));
+    return block;
   }
 
   private ScanResp received() throws StatusException {
@@ -114,6 +127,7 @@ final class RemoteRows implements RowBlocks {
 
   @Override
   public void close() {
+    memory.close();
     if (scanId == null) {
       return;
     }

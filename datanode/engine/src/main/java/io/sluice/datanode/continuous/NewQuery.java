@@ -17,7 +17,6 @@ import io.sluice.sql.statement.ContinuousQueryStatement;
 import io.sluice.sql.statement.GroupBy;
 import io.sluice.sql.statement.Select;
 import io.sluice.sql.statement.SelectInto;
-import io.sluice.storage.read.QueryMemory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -87,10 +86,8 @@ record NewQuery(
   private Optional<String> checkColumns(SelectedSeries series, boolean hasWindows)
       throws StatusException {
     Select query = create.query().query();
-    var run =
-        new RunContext(
-            series.regions(), view, view, context.zone(), QueryMemory::unlimited, definitions);
-    context.memory().needColumns(series.all().size());
+    var run = new RunContext(series.regions(), view, view, context.zone(), definitions);
+
     if (hasWindows
         && Paths.of(query).stream().anyMatch(pattern -> pattern.lastNode().contains("*"))) {
       var units = new RunnableUnits(new PartialQuery(create.query(), series), run);

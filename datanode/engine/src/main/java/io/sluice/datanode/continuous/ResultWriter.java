@@ -2,6 +2,7 @@ package io.sluice.datanode.continuous;
 
 import io.sluice.common.continuous.SkippedWindows;
 import io.sluice.common.continuous.SkippedWindows.Cause;
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.tsfile.utils.Binary;
 
 /**
  * Computes stale windows in batches, and stores what {@link ResultRules} allows. It writes only
@@ -120,10 +122,26 @@ final class ResultWriter {
 
   /** An error in the values of one unit, such as an overflow, does not stop the others. */
   private void refresh(List<Job> jobs, TimeRange windows) throws StatusException {
+    try (Reservation memory = Reservation.open()) {
+      refresh(jobs, windows, memory);
+    }
+  }
+
+  private void refresh(List<Job> jobs, TimeRange windows, Reservation memory)
+      throws StatusException {
     List<LogEntry.Row> rows = new ArrayList<>();
     try {
-      context.compute(query, seriesOf(jobs), grid.rowsOf(windows), rows::addAll);
+      context.compute(
+          query,
+          seriesOf(jobs),
+          grid.rowsOf(windows),
+          batch -> {
+            memory.add(heapBytes(batch));
+            rows.addAll(batch);
+          });
     } catch (StatusException e) {
+      rows.clear();
+      memory.close();
       if (e.code() != StatusCode.EXECUTE_ERROR && e.code() != StatusCode.SEMANTIC_ERROR) {
         throw e;
       } else if (jobs.size() == 1) {
@@ -137,7 +155,20 @@ final class ResultWriter {
       return;
     }
     losses.refresh(seriesOf(jobs));
-    store(jobs, windows, rows);
+    memory.run(
+        () -> {
+          store(jobs, windows, rows);
+          return null;
+        });
+  }
+
+  private static long heapBytes(List<LogEntry.Row> rows) {
+    return rows.stream()
+        .flatMap(row -> row.values().stream())
+        .mapToLong(
+            value ->
+                StoredResults.POINT_BYTES + (value instanceof Binary text ? text.getLength() : 0L))
+        .sum();
   }
 
   private void store(List<Job> jobs, TimeRange windows, List<LogEntry.Row> rows)

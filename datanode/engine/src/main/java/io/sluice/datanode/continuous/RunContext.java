@@ -10,11 +10,9 @@ import io.sluice.datanode.query.plan.SelectedSeries;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.statement.UserView;
 import io.sluice.sql.statement.SelectInto;
-import io.sluice.storage.read.QueryMemory;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * What the steps of one run share.
@@ -28,10 +26,9 @@ record RunContext(
     UserView user,
     UserView everything,
     ZoneId zone,
-    Supplier<QueryMemory.Share> memory,
     QueryDefinitions definitions) {
   ContinuousCopies copies() {
-    return user.copies().continuous(zone, memory);
+    return user.copies().continuous(zone);
   }
 
   /** Returns whether all nodes know {@link ResultState} and the requests that it needs. */

@@ -131,9 +131,10 @@ public final class StartedRuns implements ContinuousRuns, AutoCloseable {
   }
 
   private void run(Started started) {
-    try {
+    try (QueryMemory.Share share = memory.share()) {
       started.done.complete(
-          limit.within(started.query, Long.MAX_VALUE, clock, () -> execute(started.run)));
+          limit.within(
+              started.query, Long.MAX_VALUE, clock, () -> share.run(() -> execute(started.run))));
     } catch (StatusException e) {
       started.done.completeExceptionally(e);
     } catch (RuntimeException | Error e) {
@@ -152,13 +153,8 @@ public final class StartedRuns implements ContinuousRuns, AutoCloseable {
     UserView user =
         views.allowed(Account.named(run.getUser()), StatementNeeds.of(query, run.getUser()));
     var context =
-        new RunContext(
-            regions,
-            user,
-            views.everything(),
-            ZoneId.of(run.getZone()),
-            memory::share,
-            definitions);
+        new RunContext(regions, user, views.everything(), ZoneId.of(run.getZone()), definitions);
+
     var answer = new ContinuousQueryRunResp(new Status(StatusCode.SUCCESS, ""));
     if (!run.isSetProgress()) {
       new TimedRun(run, definition, context, QueryProgress.from(run.getToMs())).execute();

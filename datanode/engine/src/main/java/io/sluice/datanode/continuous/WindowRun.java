@@ -23,7 +23,6 @@ import io.sluice.datanode.query.plan.Lineage;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.sql.statement.ContinuousQueryStatement;
 import io.sluice.storage.point.SeriesKey;
-import io.sluice.storage.read.QueryMemory;
 import io.sluice.storage.read.RowBlocks;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -104,8 +103,7 @@ final class WindowRun {
 
   private long newestRow(List<PathPattern> patterns) throws StatusException {
     long newest = WindowGrid.TIMES.first();
-    try (QueryMemory.Share share = context.memory().get();
-        RowBlocks rows = context.user().queries().last(patterns, newest, share).blocks()) {
+    try (RowBlocks rows = context.user().queries().last(patterns, newest).blocks()) {
       for (TsBlock block = rows.next(); block != null; block = rows.next()) {
         for (int row = 0; row < block.getPositionCount(); row++) {
           newest = Math.max(newest, block.getTimeByIndex(row));

@@ -15,7 +15,6 @@ import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.pipe.AwaitedSeries;
 import io.sluice.datanode.query.user.CatalogFunctions;
 import io.sluice.datanode.query.user.JarFolder;
-import io.sluice.datanode.query.user.WindowRows;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.session.SavedViewStore;
 import io.sluice.datanode.session.Sessions;
@@ -69,8 +68,7 @@ public final class Engine {
     TemplateStatements templates =
         new TemplateStatements(regions, ports.configNode(), known, devices, definitions::spec);
     CatalogFunctions functions =
-        new CatalogFunctions(
-            regions::catalog, new JarFolder(options.functionJars()), WindowRows.ofHeap());
+        new CatalogFunctions(regions::catalog, new JarFolder(options.functionJars()));
     this.savedViews = new SavedViewStore(ports.configNode(), regions);
     this.views =
         new UserViews(

@@ -1,5 +1,6 @@
 package io.sluice.datanode.session;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
@@ -84,7 +85,7 @@ public final class Cursor implements Result, AutoCloseable {
     }
     boolean more = false;
     try {
-      more = query.read(columns().size(), () -> drainTo(sink));
+      more = query.timed(() -> drainTo(sink));
       return more;
     } finally {
       if (more) {
@@ -109,6 +110,14 @@ public final class Cursor implements Result, AutoCloseable {
       }
       ahead = consumed == ahead.getPositionCount() ? null : ahead.subTsBlock(consumed);
     }
+  }
+
+  /**
+   * Returns query memory for a reply, which may outlast the cursor. The protocol must close it when
+   * the reply has left the heap.
+   */
+  public Reservation reserveReply() {
+    return query.forReply();
   }
 
   /**
@@ -147,7 +156,7 @@ public final class Cursor implements Result, AutoCloseable {
   void pause() {
     if (!paused) {
       paused = true;
-      query.releaseMemory();
+
       rows.blocks().pause();
     }
   }

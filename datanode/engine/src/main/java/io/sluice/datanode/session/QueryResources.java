@@ -1,5 +1,6 @@
 package io.sluice.datanode.session;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.result.StatementResult;
@@ -20,15 +21,6 @@ final class QueryResources implements AutoCloseable {
   private final MonotonicClock clock;
   private long usedMs;
 
-  /** Whether the reservation that was made for the plan is still held. */
-  private boolean reserved;
-
-  /** Executes a statement up to the point where its rows can be read. */
-  @FunctionalInterface
-  interface Planner {
-    StatementResult plan(QueryMemory.Share memory) throws StatusException;
-  }
-
   QueryResources(
       Sessions.Services services, Supplier<String> text, long timeoutMs, MonotonicClock clock) {
     this.limit = services.limit();
@@ -38,41 +30,33 @@ final class QueryResources implements AutoCloseable {
     this.clock = clock;
   }
 
-  /** Runs the planner and keeps its reservation, so that the first read does not queue again. */
-  StatementResult plan(Planner planner) throws StatusException {
-    reserved = true;
-    return timed(() -> planner.plan(memory));
-  }
-
-  /** Reads rows with a reservation for this many columns, and releases it afterwards. */
-  <T> T read(int columns, QueryLimit.Work<T> reading) throws StatusException {
-    try {
-      if (!reserved) {
-        memory.needColumns(columns);
-      }
-      return timed(reading);
-    } finally {
-      releaseMemory();
-    }
-  }
-
-  /** Runs work within the time that is left, and within the memory for lists of series. */
+  /** Runs work within the time that is left, and within the memory for queries. */
   <T> T timed(QueryLimit.Work<T> work) throws StatusException {
     long beganMs = clock.nowMs();
     long leftMs = timeoutMs <= 0 ? Long.MAX_VALUE : Math.max(0, timeoutMs - usedMs);
-    T result = limit.within(running, leftMs, clock, work);
+    T result = limit.within(running, leftMs, clock, () -> memory.run(work::run));
     usedMs += clock.nowMs() - beganMs;
     return result;
   }
 
-  void releaseMemory() {
-    reserved = false;
-    memory.close();
+  /** See {@link QueryMemory.Share#forReply}. */
+  Reservation forReply() {
+    return memory.forReply();
   }
 
   @Override
   public void close() {
-    releaseMemory();
+    memory.close();
     running.end();
+  }
+
+  /** Executes a statement up to the point where its rows can be read. */
+  @FunctionalInterface
+  interface Planner {
+    StatementResult plan(QueryMemory.Share memory) throws StatusException;
+  }
+
+  StatementResult plan(Planner planner) throws StatusException {
+    return timed(() -> planner.plan(memory));
   }
 }

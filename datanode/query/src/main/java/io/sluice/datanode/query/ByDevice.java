@@ -1,5 +1,6 @@
 package io.sluice.datanode.query;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
@@ -15,7 +16,6 @@ import io.sluice.datanode.result.StatementResult;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.expression.ExpressionText;
 import io.sluice.sql.statement.Select;
-import io.sluice.storage.read.QueryMemory;
 import io.sluice.storage.read.RowBlocks;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -34,6 +34,9 @@ import org.apache.tsfile.enums.TSDataType;
  * device after the other.
  */
 final class ByDevice {
+  /** The heap for an entry of {@link #columnSeries}, besides its name. */
+  private static final int SERIES_BYTES = 80;
+
   private final Select select;
   private final SelectedSeries series;
   private final QueryContext context;
@@ -61,7 +64,7 @@ final class ByDevice {
     this.aliases = new Aliases(select);
   }
 
-  private List<Expression.Series> measurements(Expression.Path path) {
+  private List<Expression.Series> measurements(Expression.Path path) throws StatusException {
     if (Paths.isEndTime(path)) {
       return List.of(new Expression.Series(RowsWanted.END_TIME));
     }
@@ -69,16 +72,18 @@ final class ByDevice {
     for (PathPattern pattern : Paths.patterns(select.prefixes(), path.nodes())) {
       for (SelectedSeries.Found one : series.matching(pattern)) {
         String name = one.series().pathFor(pattern);
-        columnSeries.put(name, one);
+        if (columnSeries.put(name, one) == null) {
+          Reservation.current().add(SERIES_BYTES + name.length());
+        }
         found.add(new Expression.Series(name.substring(one.series().device().length() + 1)));
       }
     }
     return List.copyOf(found);
   }
 
-  StatementResult.Rows rows(QueryMemory.Share memory) throws StatusException {
+  StatementResult.Rows rows() throws StatusException {
     List<Column> columns = SeriesSlice.of(columns(), select.series());
-    memory.needColumns(columns.size());
+    SelectedSeries.reserveColumns(columns.size());
     if (columns.isEmpty()) {
       return RowOrder.NOTHING;
     }
@@ -116,11 +121,10 @@ final class ByDevice {
               RowsPlan plan = plans.of(device);
               plan.typed(types);
               RowBlocks own = plan.open(order.timesDescending(), 0);
-              return RowOrder.filled(own, select.fill(), types, memory, context);
+              return RowOrder.filled(own, select.fill(), types, context);
             });
     rows = context.profile().measure("Align by device", rows);
-    rows =
-        RowOrder.ordered(rows, select.rows(), all, order.keys(), shown, memory, context.profile());
+    rows = RowOrder.ordered(rows, select.rows(), all, order.keys(), shown, context.profile());
     return new StatementResult.Rows(results, withTime, rows);
   }
 

@@ -17,7 +17,6 @@ import io.sluice.sql.expression.Expression;
 import io.sluice.sql.expression.ExpressionText;
 import io.sluice.sql.statement.GroupBy;
 import io.sluice.sql.statement.Select;
-import io.sluice.storage.read.QueryMemory;
 import io.sluice.storage.read.RowBlocks;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -59,7 +58,7 @@ final class ByTags {
     this.groups = new TagGroups(select, series, matches);
   }
 
-  StatementResult.Rows rows(QueryMemory.Share memory) throws StatusException {
+  StatementResult.Rows rows() throws StatusException {
     check();
     List<Column> columns = SeriesSlice.of(columns(), select.series());
     if (columns.isEmpty()) {
@@ -69,7 +68,7 @@ final class ByTags {
     columns.forEach(column -> places.putIfAbsent(column.value(), places.size()));
     List<List<String>> all = groups.all();
     SelectedSeries.requireColumns((long) all.size() * places.size());
-    memory.needColumns(all.size() * places.size());
+    SelectedSeries.reserveColumns((long) all.size() * places.size() + (long) series.all().size() * select.columns().size());
     RowsPlan plan = plan(all, places.keySet());
     List<TSDataType> types = types(plan, List.copyOf(places.keySet()));
     List<ResultColumn> results = new ArrayList<>();
@@ -88,7 +87,6 @@ final class ByTags {
             byTags.types(),
             order(),
             byTags.types().size(),
-            memory,
             context.profile());
     return new StatementResult.Rows(results, withTime, rows);
   }

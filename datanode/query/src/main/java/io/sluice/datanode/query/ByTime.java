@@ -1,5 +1,6 @@
 package io.sluice.datanode.query;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
@@ -19,7 +20,6 @@ import io.sluice.sql.expression.ExpressionText;
 import io.sluice.sql.statement.GroupBy;
 import io.sluice.sql.statement.Select;
 import io.sluice.sql.statement.SortKey;
-import io.sluice.storage.read.QueryMemory;
 import io.sluice.storage.read.RowBlocks;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -98,9 +98,9 @@ final class ByTime {
     return found;
   }
 
-  StatementResult.Rows rows(QueryMemory.Share memory) throws StatusException {
+  StatementResult.Rows rows() throws StatusException {
     List<Column> columns = SeriesSlice.of(columns(), select.series());
-    memory.needColumns(columns.size());
+    SelectedSeries.reserveColumns(columns.stream().mapToLong(column -> column.read().size()).sum());
     if (columns.isEmpty()) {
       return RowOrder.NOTHING;
     }
@@ -127,7 +127,7 @@ final class ByTime {
     aliases.requireOwnNames(results, withTime);
     boolean asRead = keys.isEmpty() && select.fill() == null;
     RowBlocks rows = plan.open(inOrder && descending, asRead ? RowOrder.wanted(select.rows()) : 0);
-    rows = RowOrder.apply(rows, select, types, keys, shownColumns, memory, context);
+    rows = RowOrder.apply(rows, select, types, keys, shownColumns, context);
     return new StatementResult.Rows(results, withTime, rows);
   }
 
@@ -166,7 +166,8 @@ final class ByTime {
     if (select.groupBy().levels().isEmpty()) {
       return all.stream().map(one -> column(column, one, List.of(one))).toList();
     }
-    List<Expression> names = shown(Levels.countsAll(column.value())).columns(column.value());
+    // Only one name of each group is kept.
+List<Expression> names = Reservation.scoped(() -> shown(Levels.countsAll(column.value())).columns(column.value()));
     Map<Expression, List<Expression>> groups = new LinkedHashMap<>();
     for (int i = 0; i < all.size(); i++) {
       groups.computeIfAbsent(names.get(i), absent -> new ArrayList<>()).add(all.get(i));

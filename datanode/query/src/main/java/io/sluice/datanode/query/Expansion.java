@@ -1,5 +1,6 @@
 package io.sluice.datanode.query;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.query.aggregate.CountTime;
 import io.sluice.datanode.query.plan.DefaultFunction;
@@ -17,6 +18,9 @@ import java.util.Set;
  */
 final class Expansion {
   private static final Expression MISSING = new Expression.Constant(new Literal.Null());
+
+  /** The heap for an expression with its list of parts, besides names. */
+  private static final int EXPRESSION_BYTES = 72;
 
   private final Scopes scopes;
 
@@ -92,6 +96,9 @@ final class Expansion {
       Expression expression, Scope scope, boolean orMissing) throws StatusException {
     if (expression instanceof Expression.Path path) {
       List<Expression.Series> series = scope.series(path);
+      // A name is repeated in the title of its column.
+      Reservation.current()
+          .add(series.stream().mapToLong(one -> EXPRESSION_BYTES + 2L * one.name().length()).sum());
       return series.isEmpty() && orMissing ? List.of(MISSING) : List.copyOf(series);
     }
     if ((CountTime.is(expression) && expression.parts().size() == 1)
@@ -111,6 +118,7 @@ final class Expansion {
     for (Expression part : parts) {
       List<Expression> choices = combinations(part, inner, orMissing);
       SelectedSeries.requireColumns((long) combined.size() * choices.size());
+      Reservation.current().add((long) combined.size() * choices.size() * EXPRESSION_BYTES);
       combined = combined(combined, choices);
     }
     return combined.stream().map(expression::with).toList();

@@ -13,7 +13,6 @@ import io.sluice.sql.expression.Expression;
 import io.sluice.sql.expression.ExpressionText;
 import io.sluice.sql.statement.Slice;
 import io.sluice.sql.statement.SortKey;
-import io.sluice.storage.read.QueryMemory;
 import io.sluice.storage.read.RowBlocks;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -124,14 +123,13 @@ final class LastOrder {
   }
 
   /** Sorts the rows of {@link LastPoints}, and applies LIMIT and OFFSET. */
-  RowBlocks apply(RowBlocks rows, Slice slice, QueryMemory.Share memory, Profile profile) {
+  RowBlocks apply(RowBlocks rows, Slice slice, Profile profile) {
     return RowOrder.ordered(
         columns.size() == NAMES.size() ? rows : new ProjectedRows(rows, columns),
         slice,
         columns.stream().map(ColumnExpression::type).toList(),
         isBySeries() ? List.of() : keys,
         NAMES.size(),
-        memory,
         profile);
   }
 }

@@ -1,8 +1,10 @@
 package io.sluice.datanode.query;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
+import io.sluice.datanode.query.expression.Builders;
 import io.sluice.datanode.query.expression.ColumnExpression;
 import io.sluice.datanode.query.operator.FilteredRows;
 import io.sluice.datanode.query.plan.SelectedSeries;
@@ -13,6 +15,8 @@ import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.read.BlockSizes;
+import io.sluice.storage.read.ReadOptions;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.read.ScanRequest;
 import io.sluice.storage.read.SummaryScan;
@@ -20,10 +24,13 @@ import io.sluice.storage.read.series.Panes;
 import io.sluice.storage.read.series.Statistic;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.tsfile.block.column.Column;
@@ -45,6 +52,12 @@ final class LastPoints implements RowBlocks {
 
   private static final int BLOCK_SERIES = 1_000;
 
+  /** The heap for a row with its path and a number. */
+  private static final int ROW_BYTES = 300;
+
+  /** The text of a blob has twice its bytes, and is copied when it is encoded. */
+  private static final int TEXT_COPIES = 4;
+
   private static final List<Statistic> WANTED = List.of(Statistic.LAST_MS, Statistic.LAST);
   private static final Map<TSDataType, Binary> TYPE_NAMES =
       Stream.of(TSDataType.values())
@@ -57,6 +70,7 @@ final class LastPoints implements RowBlocks {
   /** The condition on a point's time; null for none. */
   private final ColumnExpression condition;
 
+  private final Reservation memory = Reservation.open();
   private int next;
 
   private record Point(long time, Binary text) {}
@@ -98,13 +112,14 @@ final class LastPoints implements RowBlocks {
     TsBlock block = null;
     while (block == null && next < series.size() && !times.empty()) {
       int end = Math.min(series.size(), next + BLOCK_SERIES);
-      block = points(series.subList(next, end));
-      next = end;
+      block = memory.replace(() -> points(series.subList(next, end)));
     }
     return block;
   }
 
+  /** Reads the next series, or fewer if their texts fill a block, and advances past them. */
   private TsBlock points(List<SelectedSeries.Found> some) throws StatusException {
+    Reservation.current().add((long) ROW_BYTES * some.size());
     Point[] points = new Point[some.size()];
     List<Request> requests = new ArrayList<>();
     List<Integer> scanned = new ArrayList<>();
@@ -117,8 +132,29 @@ final class LastPoints implements RowBlocks {
       }
     }
     regions.each(requests, request -> ask(request, some, points)).forEach(scanned::addAll);
-    regions.each(scanned, place -> points[place] = read(some.get(place)));
-    return block(some, points);
+    int end = scan(scanned, some, points);
+    next += end;
+    return block(some, Arrays.copyOf(points, end));
+  }
+
+  /** Stores the points of some places, and returns the first that the block has no room for. */
+  private int scan(List<Integer> places, List<SelectedSeries.Found> some, Point[] points)
+      throws StatusException {
+    Collections.sort(places);
+    var bytes = new AtomicLong();
+    List<Integer> skipped =
+        regions.each(
+            places,
+            place -> {
+              if (bytes.get() > ReadOptions.DEFAULT.blockBytesMax()
+                  && !place.equals(places.get(0))) {
+                return place;
+              }
+              points[place] = read(some.get(place));
+              bytes.addAndGet(points[place] == null ? 0 : points[place].text().getLength());
+              return points.length;
+            });
+    return skipped.stream().min(Integer::compare).orElse(points.length);
   }
 
   /** Series of one database are adjacent, so the search begins at the end. */
@@ -202,9 +238,14 @@ final class LastPoints implements RowBlocks {
     ScanRequest request = new ScanRequest(List.of(one.series().key()), types, times, true, points);
     try (RowBlocks rows = filtered(one.region().scan(request))) {
       TsBlock block = rows.next();
-      return block == null
-          ? null
-          : new Point(block.getTimeByIndex(0), binary(text(typeOf(one), block.getColumn(0))));
+      if (block == null) {
+        return null;
+      }
+      try (Reservation converting = Reservation.open()) {
+        converting.add(TEXT_COPIES * BlockSizes.ofText(block.getColumn(0), 0));
+        return new Point(
+            block.getTimeByIndex(0), Builders.text(text(typeOf(one), block.getColumn(0))));
+      }
     }
   }
 
@@ -230,5 +271,7 @@ final class LastPoints implements RowBlocks {
   }
 
   @Override
-  public void close() {}
+  public void close() {
+    memory.close();
+  }
 }

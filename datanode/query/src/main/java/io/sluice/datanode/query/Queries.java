@@ -66,51 +66,43 @@ public final class Queries {
 
   /**
    * @param zone whose months GROUP BY means
-   * @param memory from which the query reserves what it needs once its series are known
    */
-  public StatementResult.Rows select(Select select, ZoneId zone, QueryMemory.Share memory)
-      throws StatusException {
-    return select.last()
-        ? last(select, zone, memory)
-        : select(select, seriesOf(select), zone, memory);
+  public StatementResult.Rows select(Select select, ZoneId zone) throws StatusException {
+    return select.last() ? last(select, zone) : select(select, seriesOf(select), zone);
   }
 
   /** The same for a SELECT without LAST whose {@linkplain #seriesOf series} are known. */
-  public StatementResult.Rows select(
-      Select select, SelectedSeries series, ZoneId zone, QueryMemory.Share memory)
+  public StatementResult.Rows select(Select select, SelectedSeries series, ZoneId zone)
       throws StatusException {
-    QueryContext context = context(select, zone, /* continuous= */ false, memory);
+    QueryContext context = context(select, zone, /* continuous= */ false);
     return select.groupBy().tags().isEmpty()
         ? selected(select, series, context).rows()
-        : new ByTags(resolved(select), series, context).rows(memory);
+        : new ByTags(resolved(select), series, context).rows();
   }
 
   /**
    * Describes how {@link #select} would answer. Refuses the queries that {@link #select} refuses
    * before their first row.
    */
-  public StatementResult.Rows explain(Explain explain, ZoneId zone, QueryMemory.Share memory)
-      throws StatusException {
+  public StatementResult.Rows explain(Explain explain, ZoneId zone) throws StatusException {
     Select select = explain.query();
     if (explain.analyze()) {
       Analysis.Planner planner =
           (measuredRegions, measured) ->
               new Queries(measuredRegions, unrestricted, functions, columnOrder, measured)
-                  .select(select, zone, memory)
+                  .select(select, zone)
                   .blocks();
       return Analysis.of(planner, regions, explain.verbose(), NanoClock.SYSTEM);
     }
-    StatementResult.Rows rows = select(select, zone, memory);
+    StatementResult.Rows rows = select(select, zone);
     rows.blocks().close();
     return Explanation.of(
         resolved(select), seriesOf(select), rows.columns().size(), regions.precision());
   }
 
   /** The rows of a SELECT without LAST, with their devices and series. */
-  public SelectedRows selected(Select select, ZoneId zone, QueryMemory.Share memory)
-      throws StatusException {
-    return selected(
-        select, seriesOf(select), context(select, zone, /* continuous= */ false, memory));
+  public SelectedRows selected(Select select, ZoneId zone) throws StatusException {
+    return selected(select, seriesOf(select), context(select, zone, /* continuous= */ false));
   }
 
   /** Finds the series that a SELECT reads. */
@@ -135,10 +127,9 @@ public final class Queries {
   }
 
   /** Returns the rows for a continuous query, as if only the given series existed. */
-  public SelectedRows continued(
-      Select select, SelectedSeries series, ZoneId zone, QueryMemory.Share memory)
+  public SelectedRows continued(Select select, SelectedSeries series, ZoneId zone)
       throws StatusException {
-    return selected(select, series, context(select, zone, /* continuous= */ true, memory));
+    return selected(select, series, context(select, zone, /* continuous= */ true));
   }
 
   /**
@@ -153,45 +144,35 @@ public final class Queries {
 
   private SelectedRows selected(Select given, SelectedSeries series, QueryContext context)
       throws StatusException {
-    QueryMemory.Share memory = context.memory();
     Select select = resolved(given);
     Clauses.check(select);
     if (!select.byDevice()) {
       var query = new ByTime(select, series, context);
-      return new SelectedRows(query.rows(memory), List.of(), series, device -> query::lineage);
+      return new SelectedRows(query.rows(), List.of(), series, device -> query::lineage);
     }
     ByDevice query = new ByDevice(select, series, context);
-    StatementResult.Rows rows = query.rows(memory);
+    StatementResult.Rows rows = query.rows();
     return new SelectedRows(rows, query.shownDevices(), series, query::lineages);
   }
 
-  private QueryContext context(
-      Select select, ZoneId zone, boolean continuous, QueryMemory.Share memory) {
+  private QueryContext context(Select select, ZoneId zone, boolean continuous) {
     return new QueryContext(
-        new TimeBase(zone, regions.precision()),
-        functions,
-        profile,
-        continuous,
-        select.hold(),
-        memory);
+        new TimeBase(zone, regions.precision()), functions, profile, continuous, select.hold());
   }
 
-  private StatementResult.Rows last(Select select, ZoneId zone, QueryMemory.Share memory)
-      throws StatusException {
+  private StatementResult.Rows last(Select select, ZoneId zone) throws StatusException {
     List<PathPattern> patterns = Paths.ofColumns(select);
     var order = new LastOrder(select.orderBy());
-    UserCalls calls = new UserCalls(context(select, zone, /* continuous= */ false, memory));
+    UserCalls calls = new UserCalls(context(select, zone, /* continuous= */ false));
     ColumnExpression where =
         select.where() == null
             ? null
             : new ExpressionCompiler(part -> null, calls).clause("WHERE", resolved(select).where());
-    StatementResult.Rows rows =
-        last(patterns, select.times(), where, order.reversesSeries(), memory);
+    StatementResult.Rows rows = last(patterns, select.times(), where, order.reversesSeries());
     RowBlocks ordered =
         order.apply(
             profile.measure("Last points", calls.closedWith(rows.blocks())),
             select.rows(),
-            memory,
             profile);
     return new StatementResult.Rows(rows.columns(), rows.withTime(), ordered);
   }
@@ -200,12 +181,11 @@ public final class Queries {
    * A row for each time stamp at which any matching series has a point, with the columns in the
    * order of the patterns.
    */
-  public StatementResult.Rows rows(
-      List<PathPattern> patterns, TimeRange times, QueryMemory.Share memory)
+  public StatementResult.Rows rows(List<PathPattern> patterns, TimeRange times)
       throws StatusException {
     List<SelectedSeries.Named> found =
         SelectedSeries.of(regions, patterns, columnOrder).inOrderOf(patterns);
-    memory.needColumns(found.size());
+    SelectedSeries.reserveColumns(found.size());
     ScanPlan plan = new ScanPlan(regions);
     List<ResultColumn> columns = new ArrayList<>();
     for (SelectedSeries.Named one : found) {
@@ -216,26 +196,46 @@ public final class Queries {
   }
 
   /** The last point of each matching series from {@code fromMs} on. */
-  public StatementResult.Rows last(
-      List<PathPattern> patterns, long fromMs, QueryMemory.Share memory) throws StatusException {
-    return last(patterns, new TimeRange(fromMs, Long.MAX_VALUE), null, false, memory);
+  public StatementResult.Rows last(List<PathPattern> patterns, long fromMs) throws StatusException {
+    return last(patterns, new TimeRange(fromMs, Long.MAX_VALUE), null, false);
   }
 
   /**
    * @param where on the times of points; null for no condition
    */
   private StatementResult.Rows last(
-      List<PathPattern> patterns,
-      TimeRange times,
-      ColumnExpression where,
-      boolean descending,
-      QueryMemory.Share memory)
+      List<PathPattern> patterns, TimeRange times, ColumnExpression where, boolean descending)
       throws StatusException {
     List<SelectedSeries.Found> series = new ArrayList<>(SelectedSeries.matching(regions, patterns));
-    memory.needColumns(series.size());
+
     if (descending) {
       Collections.reverse(series);
     }
     return LastPoints.of(regions, series, times, where);
+  }
+
+  /** The same for callers that still pass the share, which is bound to their thread. */
+  public StatementResult.Rows select(Select select, ZoneId zone, QueryMemory.Share unused)
+      throws StatusException {
+    return select(select, zone);
+  }
+
+  /** The same for callers that still pass the share, which is bound to their thread. */
+  public StatementResult.Rows explain(Explain explain, ZoneId zone, QueryMemory.Share unused)
+      throws StatusException {
+    return explain(explain, zone);
+  }
+
+  /** The same for callers that still pass the share, which is bound to their thread. */
+  public StatementResult.Rows rows(
+      List<PathPattern> patterns, TimeRange times, QueryMemory.Share unused)
+      throws StatusException {
+    return rows(patterns, times);
+  }
+
+  /** The same for callers that still pass the share, which is bound to their thread. */
+  public StatementResult.Rows last(
+      List<PathPattern> patterns, long fromMs, QueryMemory.Share unused) throws StatusException {
+    return last(patterns, fromMs);
   }
 }

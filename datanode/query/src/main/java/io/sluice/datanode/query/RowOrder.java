@@ -22,7 +22,6 @@ import io.sluice.sql.statement.GroupBy;
 import io.sluice.sql.statement.Select;
 import io.sluice.sql.statement.Slice;
 import io.sluice.storage.read.NoRows;
-import io.sluice.storage.read.QueryMemory;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.read.SlicedRows;
 import java.util.ArrayList;
@@ -49,11 +48,10 @@ final class RowOrder {
       List<TSDataType> types,
       List<SortColumn> keys,
       int shown,
-      QueryMemory.Share memory,
       QueryContext context)
       throws StatusException {
-    RowBlocks filled = filled(rows, select.fill(), types, memory, context);
-    return ordered(filled, select.rows(), types, keys, shown, memory, context.profile());
+    RowBlocks filled = filled(rows, select.fill(), types, context);
+    return ordered(filled, select.rows(), types, keys, shown, context.profile());
   }
 
   /** The same without FILL. */
@@ -63,13 +61,10 @@ final class RowOrder {
       List<TSDataType> types,
       List<SortColumn> keys,
       int shown,
-      QueryMemory.Share memory,
       Profile profile) {
     RowBlocks ordered = rows;
     if (!keys.isEmpty()) {
-      ordered =
-          profile.measure(
-              "Sort", new SortedRows(ordered, types, keys, wanted(slice), memory.kept()));
+      ordered = profile.measure("Sort", new SortedRows(ordered, types, keys, wanted(slice)));
     }
     if (shown < types.size()) {
       List<ColumnExpression> columns = new ArrayList<>();
@@ -81,12 +76,7 @@ final class RowOrder {
     return sliced(ordered, slice, profile);
   }
 
-  static RowBlocks filled(
-      RowBlocks rows,
-      Fill fill,
-      List<TSDataType> types,
-      QueryMemory.Share memory,
-      QueryContext context)
+  static RowBlocks filled(RowBlocks rows, Fill fill, List<TSDataType> types, QueryContext context)
       throws StatusException {
     Profile profile = context.profile();
     if (fill instanceof Fill.Previous previous) {
@@ -94,7 +84,7 @@ final class RowOrder {
           previous.within() == null ? null : new TimeBound(previous.within(), context.timeBase());
       return profile.measure("Fill (previous)", new PreviousFilled(rows, types, null, bound));
     } else if (fill instanceof Fill.Linear) {
-      return profile.measure("Fill (linear)", new LinearFilled(rows, types, memory.kept()));
+      return profile.measure("Fill (linear)", new LinearFilled(rows, types));
     } else if (fill instanceof Fill.With constant) {
       Column[] values = new Column[types.size()];
       for (int i = 0; i < values.length; i++) {

@@ -10,7 +10,6 @@ import io.sluice.datanode.query.note.QueryNotes;
 import io.sluice.datanode.query.plan.ColumnOrder;
 import io.sluice.datanode.query.user.CatalogFunctions;
 import io.sluice.datanode.query.user.JarFolder;
-import io.sluice.datanode.query.user.WindowRows;
 import io.sluice.datanode.result.PrintedTable;
 import io.sluice.datanode.result.ResultColumn;
 import io.sluice.datanode.result.StatementResult;
@@ -21,7 +20,6 @@ import io.sluice.sql.statement.Explain;
 import io.sluice.sql.statement.Select;
 import io.sluice.sql.statement.SelectInto;
 import io.sluice.sql.statement.Statement;
-import io.sluice.storage.read.QueryMemory;
 import io.sluice.storage.read.RowBlocks;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -52,8 +50,7 @@ public final class QueriedCluster implements AutoCloseable {
   }
 
   QueriedCluster(Path functionJars) {
-    var functions =
-        new CatalogFunctions(databases::catalog, new JarFolder(functionJars), WindowRows.ofHeap());
+    var functions = new CatalogFunctions(databases::catalog, new JarFolder(functionJars));
     queries = new Queries(databases, databases, functions, ColumnOrder.IOTDB);
   }
 
@@ -74,14 +71,14 @@ public final class QueriedCluster implements AutoCloseable {
               queries,
               new TimeBase(zone, TimePrecision.MILLISECOND),
               Instant.ofEpochMilli(FakeDatabases.NOW_MS))
-          .select(select, sql, QueryMemory.unlimited());
+          .select(select, sql);
     }
     if (statement instanceof Explain explain) {
-      return queries.explain(explain, zone, QueryMemory.unlimited());
+      return queries.explain(explain, zone);
     }
     TestRows rows = new TestRows(databases);
     if (statement instanceof SelectInto into) {
-      return new IntoQueries(queries, databases, rows).rows(into, zone, QueryMemory.unlimited());
+      return new IntoQueries(queries, databases, rows).rows(into, zone);
     }
     rows.apply(statement);
     return new StatementResult.Done();

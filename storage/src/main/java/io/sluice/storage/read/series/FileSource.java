@@ -1,5 +1,6 @@
 package io.sluice.storage.read.series;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.thread.Cancellation;
 import io.sluice.common.time.TimeRange;
@@ -17,6 +18,7 @@ import io.sluice.storage.tsfile.read.ToldPoints;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import org.apache.tsfile.enums.TSDataType;
 
@@ -25,6 +27,12 @@ import org.apache.tsfile.enums.TSDataType;
  * the file, then of chunks, then of pages, then from the points. Holds one decoded page at a time.
  */
 final class FileSource extends SeriesSource {
+  /** The heap of this object and of the layout of its current chunk. */
+  private static final int SOURCE_BYTES = 1_000;
+
+  /** The heap of a {@link ChunkSpan} with its statistics. */
+  private static final int CHUNK_BYTES = 208;
+
   private final SealedFileReader reader;
   private final FileKey file;
   private final SeriesKey series;
@@ -32,6 +40,8 @@ final class FileSource extends SeriesSource {
   private final DeletedRanges hidden;
   private final Predicate<ChunkSpan> current;
   private final ScanOrder order;
+  private final IntSupplier deviceSeries;
+  private final Reservation memory;
 
   /** Chunks still to come, in reading order; null until the file's index was read. */
   private List<ChunkSpan> chunks;
@@ -54,8 +64,12 @@ final class FileSource extends SeriesSource {
       TSDataType type,
       DeletedRanges hidden,
       Predicate<ChunkSpan> current,
-      ScanOrder order) {
+      ScanOrder order,
+      IntSupplier deviceSeries,
+      Reservation memory) {
     super(rank, bound);
+    this.deviceSeries = deviceSeries;
+    this.memory = memory;
     this.reader = reader;
     this.file = file;
     this.series = series;
@@ -80,6 +94,7 @@ final class FileSource extends SeriesSource {
   boolean refine() throws StatusException {
     if (chunks == null) {
       chunks = visibleChunks();
+      memory.add(SOURCE_BYTES + (long) CHUNK_BYTES * chunks.size());
       if (order == ScanOrder.DESCENDING) {
         Collections.reverse(chunks);
       }
@@ -91,7 +106,9 @@ final class FileSource extends SeriesSource {
       takenPages = 0;
     } else {
       int page = page(takenPages++);
+      memory.resize(pages.decodedBytes(page) + pages.decodingBytes(page));
       PointBatch left = hidden.leaveOut(scan == null ? pages.read(page) : scan.read(pages, page));
+      memory.resize(pages.decodedBytes(page));
       if (left.count() > 0) {
         provide(order.keyed(ExactConversion.widen(left, type)));
         return true;
@@ -168,6 +185,11 @@ final class FileSource extends SeriesSource {
     return true;
   }
 
+  @Override
+  void release() {
+    memory.close();
+  }
+
   private int page(int taken) {
     return order == ScanOrder.ASCENDING ? taken : pages.count() - 1 - taken;
   }
@@ -175,7 +197,7 @@ final class FileSource extends SeriesSource {
   /** Chunks that are not hidden as a whole, by ascending time; modifiable. */
   private List<ChunkSpan> visibleChunks() throws StatusException {
     List<ChunkSpan> visible = new ArrayList<>();
-    for (ChunkSpan chunk : reader.chunks(file, series)) {
+    for (ChunkSpan chunk : reader.chunks(file, series, deviceSeries)) {
       if (current.test(chunk) && !hidden.cover(chunk.values().times())) {
         visible.add(chunk);
       }

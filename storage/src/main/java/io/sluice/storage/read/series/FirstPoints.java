@@ -130,16 +130,17 @@ public final class FirstPoints {
 
   /** Returns points that begin with the first of the series, or null if it has none. */
   public KeyedPoints find(SeriesKey series, TSDataType type) throws StatusException {
-    ScanSources.OfSeries own = sources.new OfSeries(series, type);
-    var best = new Best(lastKey);
-    for (SeriesSource memory : own.inMemory()) {
-      best.offer(memory.first(best.key), memory.rank());
+    try (ScanSources.OfSeries own = sources.new OfSeries(series, type)) {
+      var best = new Best(lastKey);
+      for (SeriesSource memory : own.inMemory()) {
+        best.offer(memory.first(best.key), memory.rank());
+      }
+      if (sources.candidateCount() > 0 && sources.keyAfterFiles(0) <= best.key) {
+        Search search = inFiles(series, type, own, best.key);
+        best.offer(search.point(), rankOf(search));
+      }
+      return best.point;
     }
-    if (sources.candidateCount() > 0 && sources.keyAfterFiles(0) <= best.key) {
-      Search search = inFiles(series, type, own, best.key);
-      best.offer(search.point(), rankOf(search));
-    }
-    return best.point;
   }
 
   private Search inFiles(SeriesKey series, TSDataType type, ScanSources.OfSeries own, long keyMax)
@@ -200,6 +201,7 @@ public final class FirstPoints {
       if (source.isPresent() && best.offer(source.get().first(best.key), source.get().rank())) {
         fileEnd = file.end();
       }
+      source.ifPresent(SeriesSource::release);
     }
     return new Search(
         files.version(),

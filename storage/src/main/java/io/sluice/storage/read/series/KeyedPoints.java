@@ -1,6 +1,8 @@
 package io.sluice.storage.read.series;
 
+import io.sluice.storage.point.PointBatch;
 import java.util.Arrays;
+import org.apache.tsfile.utils.Binary;
 
 /**
  * Points {@code [from, to)} of two parallel arrays, by strictly ascending key of a {@link
@@ -41,5 +43,28 @@ public record KeyedPoints(long[] keys, Object values, int from, int to) {
 
   public KeyedPoints upTo(int position) {
     return new KeyedPoints(keys, values, from, position);
+  }
+
+  /** Returns the heap of the texts and blobs among the values. */
+  public long textBytes() {
+    long bytes = 0;
+    if (values instanceof Binary[] texts) {
+      for (int i = from; i < to; i++) {
+        bytes += PointBatch.heapBytes(texts[i]);
+      }
+    }
+    return bytes;
+  }
+
+  /** Returns the first points up to the one whose text exceeds a total size. */
+  public KeyedPoints withinTextBytes(long bytesMax) {
+    if (!(values instanceof Binary[] texts)) {
+      return this;
+    }
+    int end = from;
+    for (long bytes = 0; end < to && bytes <= bytesMax; end++) {
+      bytes += PointBatch.heapBytes(texts[end]);
+    }
+    return upTo(end);
   }
 }

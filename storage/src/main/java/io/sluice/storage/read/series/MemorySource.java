@@ -1,5 +1,6 @@
 package io.sluice.storage.read.series;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusException;
 import io.sluice.storage.point.DeletedRanges;
 import io.sluice.storage.point.ExactConversion;
@@ -10,11 +11,15 @@ import org.apache.tsfile.enums.TSDataType;
 
 /** A memtable's points of one series. */
 final class MemorySource extends SeriesSource {
+  /** The parts of the points, their concatenation and their sorted copy exist at the same time. */
+  private static final int COPIES_MAX = 3;
+
   private final RegionView.Memory memory;
   private final SeriesKey key;
   private final TSDataType type;
   private final DeletedRanges hidden;
   private final ScanOrder order;
+  private final Reservation copy;
   private boolean read;
 
   MemorySource(
@@ -24,8 +29,10 @@ final class MemorySource extends SeriesSource {
       SeriesKey key,
       TSDataType type,
       DeletedRanges hidden,
-      ScanOrder order) {
+      ScanOrder order,
+      Reservation copy) {
     super(rank, bound);
+    this.copy = copy;
     this.memory = memory;
     this.key = key;
     this.type = type;
@@ -39,6 +46,7 @@ final class MemorySource extends SeriesSource {
       return false;
     }
     read = true;
+    copy.resize(memory.copiedPoints(key) * PointBatch.POINT_BYTES * COPIES_MAX);
     PointBatch all = memory.points(key);
     if (all == null || all.count() == 0) {
       return false;
@@ -50,7 +58,13 @@ final class MemorySource extends SeriesSource {
     // Checked for visible points only: a dropped series may exist again with another type.
     PointTypes.check(key, type, left.type(), () -> "memory");
     provide(order.keyed(ExactConversion.widen(left, type)));
+    copy.resize((long) left.count() * PointBatch.POINT_BYTES);
     return true;
+  }
+
+  @Override
+  void release() {
+    copy.close();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.sluice.storage.read.series;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusException;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.rollup.Bucket;
@@ -12,24 +13,35 @@ import org.apache.tsfile.enums.TSDataType;
  * While only one source has points in some stretch, its arrays are handed on as they are. Not
  * thread-safe.
  */
-public final class MergedSeries {
+public final class MergedSeries implements AutoCloseable {
   /** Runs at least this long are handed on, shorter ones are gathered. */
   private static final int RUN_POINTS_MIN = 256;
 
   private static final int GATHERED_POINTS_MAX = 2_048;
   private static final int GATHERED_POINTS_FIRST = 64;
 
+  /** A run with more bytes of texts is handed on, and gathering ends above this size. */
+  private static final int GATHERED_TEXT_BYTES = 32 << 10;
+
   private final TSDataType type;
   private final int gatheredMax;
   private final PriorityQueue<SeriesSource> queue = new PriorityQueue<>(MergedSeries::compare);
+  private final Reservation memory;
+
+  /** The source that has ended with the points that were handed on last, or null. */
+  private SeriesSource spent;
+
   private long[] gatheredKeys;
   private Object gatheredValues;
   private int gathered;
+  private long gatheredTextBytes;
 
   /**
    * @param pointsWanted how many points the caller uses at a time, at most
+   * @param memory includes that of the sources; closed with this object
    */
-  MergedSeries(TSDataType type, int pointsWanted) {
+  MergedSeries(TSDataType type, int pointsWanted, Reservation memory) {
+    this.memory = memory;
     this.type = type;
     this.gatheredMax = Math.min(GATHERED_POINTS_MAX, pointsWanted);
   }
@@ -64,30 +76,31 @@ public final class MergedSeries {
    * Points behind it may be returned, but no page is read for them.
    */
   public KeyedPoints next(long lastKey) throws StatusException {
-    while (!queue.isEmpty() && gathered < gatheredMax && queue.peek().bound() <= lastKey) {
+    releaseSpent();
+    while (!queue.isEmpty()
+        && gathered < gatheredMax
+        && gatheredTextBytes <= GATHERED_TEXT_BYTES
+        && queue.peek().bound() <= lastKey) {
       SeriesSource source = queue.poll();
       if (!source.ready()) {
-        if (source.refine()) {
-          queue.add(source);
-        }
+        keepIf(source.refine(), source);
         continue;
       }
       KeyedPoints run = runOf(source);
-      boolean handOn = run.count() >= RUN_POINTS_MIN;
+      boolean handOn = run.count() >= RUN_POINTS_MIN || run.textBytes() > GATHERED_TEXT_BYTES;
       if (handOn && gathered > 0) {
         // Points gathered before it come first.
         queue.add(source);
         return takeGathered();
       }
-      int taken = handOn ? run.count() : Math.min(run.count(), gatheredMax - gathered);
+
       dropOverridden(run.firstKey());
-      if (source.skipTo(run.from() + taken)) {
-        queue.add(source);
-      }
       if (handOn) {
-        return run;
+        return handedOn(run, source);
       }
+      int taken = Math.min(run.count(), gatheredMax - gathered);
       gather(run, taken);
+      keepIf(source.skipTo(run.from() + taken), source);
     }
     return gathered > 0 ? takeGathered() : null;
   }
@@ -102,13 +115,12 @@ public final class MergedSeries {
    * @return null if {@link #nextRun} comes next
    */
   Bucket nextStatistics(Predicate<Bucket> usable) throws StatusException {
+    releaseSpent();
     while (!queue.isEmpty() && !queue.peek().ready()) {
       SeriesSource source = queue.poll();
       Bucket next = source.statistics();
       boolean skip = next != null && usable.test(next) && othersBeginAfter(next.times().last());
-      if (skip ? source.skipUnread() : source.refine()) {
-        queue.add(source);
-      }
+      keepIf(skip ? source.skipUnread() : source.refine(), source);
       if (skip) {
         return next;
       }
@@ -123,9 +135,7 @@ public final class MergedSeries {
         return false;
       }
       SeriesSource other = queue.poll();
-      if (other.refine()) {
-        queue.add(other);
-      }
+      keepIf(other.refine(), other);
     }
     return true;
   }
@@ -141,10 +151,32 @@ public final class MergedSeries {
     }
     KeyedPoints run = runOf(source);
     dropOverridden(run.firstKey());
+    return handedOn(run, source);
+  }
+
+  /** Skips a run, whose memory stays reserved until the next call. */
+  private KeyedPoints handedOn(KeyedPoints run, SeriesSource source) {
     if (source.skipTo(run.to())) {
       queue.add(source);
+    } else {
+      spent = source;
     }
     return run;
+  }
+
+  private void releaseSpent() {
+    if (spent != null) {
+      spent.release();
+      spent = null;
+    }
+  }
+
+  private void keepIf(boolean hasMore, SeriesSource source) {
+    if (hasMore) {
+      queue.add(source);
+    } else {
+      source.release();
+    }
   }
 
   /** The source's points that come before those of any other source. */
@@ -164,9 +196,7 @@ public final class MergedSeries {
   private void dropOverridden(long key) {
     while (!queue.isEmpty() && queue.peek().bound() == key) {
       SeriesSource lower = queue.poll();
-      if (lower.skipTo(lower.points().from() + 1)) {
-        queue.add(lower);
-      }
+      keepIf(lower.skipTo(lower.points().from() + 1), lower);
     }
   }
 
@@ -181,6 +211,7 @@ public final class MergedSeries {
     }
     System.arraycopy(run.values(), run.from(), gatheredValues, gathered, count);
     gathered += count;
+    gatheredTextBytes += run.upTo(run.from() + count).textBytes();
   }
 
   private void makeRoom(int points) {
@@ -195,11 +226,19 @@ public final class MergedSeries {
     gatheredValues = values;
   }
 
-  private KeyedPoints takeGathered() {
+  private KeyedPoints takeGathered() throws StatusException {
+    memory.resize((long) gatheredKeys.length * PointBatch.POINT_BYTES + gatheredTextBytes);
     KeyedPoints points = new KeyedPoints(gatheredKeys, gatheredValues, 0, gathered);
     gatheredKeys = null;
     gatheredValues = null;
     gathered = 0;
+    gatheredTextBytes = 0;
     return points;
+  }
+
+  /** Releases the memory of all points, including those that were returned. */
+  @Override
+  public void close() {
+    memory.close();
   }
 }

@@ -27,6 +27,9 @@ final class RolledUpSource extends SeriesSource {
 
   private boolean located;
 
+  /** The last value of {@link #stored}, whose points may still be in use; or null. */
+  private SeriesSource spent;
+
   /** Creates a source. {@code file} opens the visible points of a time range. */
   RolledUpSource(
       long rank,
@@ -56,12 +59,26 @@ final class RolledUpSource extends SeriesSource {
       stored = file.apply(takeBuckets());
     }
     if (!stored.refine()) {
-      stored = null;
+      closeStored();
     } else if (stored.ready()) {
       provide(stored.points());
       return true;
     }
     return hasMore();
+  }
+
+  private void closeStored() {
+    release();
+    spent = stored;
+    stored = null;
+  }
+
+  @Override
+  void release() {
+    if (spent != null) {
+      spent.release();
+      spent = null;
+    }
   }
 
   private TimeRange takeBuckets() {
@@ -94,7 +111,7 @@ final class RolledUpSource extends SeriesSource {
       bucketsPerRead = 1;
       advance();
     } else if (!stored.skipUnread()) {
-      stored = null;
+      closeStored();
     }
     return hasMore();
   }
@@ -102,7 +119,7 @@ final class RolledUpSource extends SeriesSource {
   @Override
   boolean hasMore() {
     if (stored != null && stored.ready() && !stored.skipTo(stored.points().to())) {
-      stored = null;
+      closeStored();
     }
     if (stored == null && next == null) {
       return false;

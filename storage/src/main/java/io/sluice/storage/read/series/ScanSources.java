@@ -1,5 +1,6 @@
 package io.sluice.storage.read.series;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.Route;
 import io.sluice.common.thread.Cancellation;
@@ -37,6 +38,7 @@ public final class ScanSources {
   private final FileList files;
   private final List<RegionView.Memory> memory;
   private final ScanOrder order;
+  private final Reservation reserved;
   private TimeRange times;
   private DeletedRanges outside;
 
@@ -49,12 +51,15 @@ public final class ScanSources {
   /** Remembers which candidates are known to lack a device. */
   private record DeviceFiles(String path, Predicate<FileKey> mayHold, BitSet lacking) {}
 
+  /** Creates the sources, whose points are counted in {@code reserved}. */
   public ScanSources(
       RegionView view,
       SealedFileReader reader,
       FileKnowledge knowledge,
       TimeRange times,
-      ScanOrder order) {
+      ScanOrder order,
+      Reservation reserved) {
+    this.reserved = reserved;
     this.view = view;
     this.reader = reader;
     this.knowledge = knowledge;
@@ -163,10 +168,11 @@ public final class ScanSources {
   }
 
   /** Creates the sources of one series. */
-  final class OfSeries {
+  final class OfSeries implements AutoCloseable {
     private final SeriesKey series;
     private final TSDataType type;
     private final List<RegionView.Hidden> deletions;
+    private final Reservation points = reserved.part();
 
     // These are null until a file is needed.
     private DeviceFiles deviceFiles;
@@ -202,7 +208,8 @@ public final class ScanSources {
                   series,
                   type,
                   hidden(table.end(), table.route(), times),
-                  order));
+                  order,
+                  points.part()));
         }
       }
       return sources;
@@ -260,7 +267,9 @@ public final class ScanSources {
           type,
           hidden,
           current,
-          order);
+          order,
+          () -> view.seriesCount(series.device()),
+          points.part());
     }
 
     /** Returns the hidden times of a file, or nothing if it cannot have a visible point. */
@@ -288,8 +297,14 @@ public final class ScanSources {
       return ranges.isEmpty() ? outside : DeletedRanges.of(ranges).butOnly(times);
     }
 
+    /** Releases the memory of all sources. */
+    @Override
+    public void close() {
+      points.close();
+    }
+
     private MergedSeries merge(int pointsWanted, Opener opener) {
-      var merged = new MergedSeries(type, pointsWanted);
+      var merged = new MergedSeries(type, pointsWanted, points);
       inMemory().forEach(merged::add);
       merged.add(new UnopenedFiles(merged, opener));
       return merged;

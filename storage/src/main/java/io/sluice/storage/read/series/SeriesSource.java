@@ -92,6 +92,9 @@ abstract class SeriesSource {
     throw new IllegalStateException("This source has no statistics");
   }
 
+  /** Releases the memory of the points that were provided last. */
+  void release() {}
+
   /** Whether there are points behind the skipped ones; if so, sets the bound. */
   abstract boolean hasMore();
 

@@ -169,6 +169,24 @@ final class DeviceRows {
     return parts.isEmpty() ? null : order.joined(parts);
   }
 
+  /** See {@link MemTable#writtenPoints}. */
+  long writtenPoints(String measurement) {
+    long points = 0;
+    ColumnSet columns = null;
+    int column = -1;
+    for (RowBlock block = newest(measurement); block != null; block = block.previous(column)) {
+      if (block.columns != columns) {
+        columns = block.columns;
+        column = columns.columnOf(measurement);
+      }
+      if (column < 0) {
+        break;
+      }
+      points += block.rows();
+    }
+    return points;
+  }
+
   /** Returns the last of the {@link #points}. If writes were in time order, it reads one row. */
   PointBatch lastPoint(String measurement, long afterIndex, long upToIndex) {
     PointBatch last = null;

@@ -161,6 +161,12 @@ public final class MemTable {
         : device.points(key.measurement(), afterIndex, upToIndex, new TimeOrder());
   }
 
+  /** Returns the number of points of a series, including those that were overwritten. */
+  public long writtenPoints(SeriesKey key) {
+    DeviceRows device = devices.get(key.device());
+    return device == null ? 0 : device.writtenPoints(key.measurement());
+  }
+
   /** Returns the latest point of the entries in (afterIndex, upToIndex], or null for none. */
   public PointBatch lastPoint(SeriesKey key, long afterIndex, long upToIndex) {
     DeviceRows device = devices.get(key.device());

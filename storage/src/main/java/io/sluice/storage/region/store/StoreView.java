@@ -11,6 +11,7 @@ import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.TagFilter;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.region.image.DeviceSchema;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.memtable.MemTable;
 import java.nio.file.Path;
@@ -54,6 +55,11 @@ final class StoreView implements RegionView {
     }
 
     @Override
+    public long copiedPoints(SeriesKey key) {
+      return table.writtenPoints(key);
+    }
+
+    @Override
     public PointBatch lastPoints(SeriesKey key) {
       return table.lastPoint(key, start, appliedIndex);
     }
@@ -88,6 +94,12 @@ final class StoreView implements RegionView {
   @Override
   public Optional<SeriesInfo> series(SeriesKey key) {
     return image.series(key);
+  }
+
+  @Override
+  public int seriesCount(String device) {
+    DeviceSchema schema = image.schema().get(device);
+    return schema == null ? 0 : schema.specs().size();
   }
 
   @Override

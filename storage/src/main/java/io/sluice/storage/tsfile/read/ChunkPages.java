@@ -52,6 +52,23 @@ public final class ChunkPages {
     return layout.pages().get(filled[page]).points();
   }
 
+  /** Returns the heap for the points of a page. */
+  public long decodedBytes(int page) {
+    ChunkLayout.Page found = layout.pages().get(filled[page]);
+    long arrayBytes = (long) found.points() * PointBatch.POINT_BYTES;
+    return chunk.type().isBinary()
+        ? arrayBytes + (long) found.points() * PointBatch.BINARY_BYTES + found.plainBytes()
+        : arrayBytes;
+  }
+
+  /** Returns the further heap that is needed while a page is decoded. */
+  public long decodingBytes(int page) {
+    ChunkLayout.Page found = layout.pages().get(filled[page]);
+    return (long) found.points() * PointBatch.POINT_BYTES
+        + found.storedBytes()
+        + found.plainBytes();
+  }
+
   /**
    * Decodes a page, or takes it from the cache.
    *

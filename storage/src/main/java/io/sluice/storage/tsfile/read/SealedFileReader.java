@@ -3,6 +3,7 @@ package io.sluice.storage.tsfile.read;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Weigher;
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.storage.point.PointBatch;
@@ -16,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.utils.Binary;
@@ -33,7 +35,9 @@ public final class SealedFileReader implements AutoCloseable {
   private static final int PAGE_ENTRY_BYTES = 152;
   private static final int CHUNK_ENTRY_BYTES = 208;
   private static final int SLICE_ENTRY_BYTES = 64;
-  private static final int BINARY_BYTES = 40;
+
+  /** The library's objects for a series in the index of a file. */
+  private static final int PARSED_SERIES_BYTES = 400;
 
   /**
    * Slices of a wide device that are cached when its index is read, so that reading its series in
@@ -133,7 +137,7 @@ public final class SealedFileReader implements AutoCloseable {
     int bytes = ENTRY_BYTES + points.count() * Long.BYTES;
     if (points.values() instanceof Binary[] binaries) {
       for (int i = 0; i < points.count(); i++) {
-        bytes += BINARY_BYTES + binaries[i].getLength();
+        bytes += PointBatch.BINARY_BYTES + binaries[i].getLength();
       }
       return bytes;
     }
@@ -150,13 +154,27 @@ public final class SealedFileReader implements AutoCloseable {
    * @throws StatusException when the file cannot be read or is corrupt
    */
   public List<ChunkSpan> chunks(FileKey file, SeriesKey series) throws StatusException {
+    return chunks(file, series, () -> 0);
+  }
+
+  /**
+   * Like {@link #chunks(FileKey, SeriesKey)}, for a query. The index of the whole device may have
+   * to be read, for which this reserves memory.
+   *
+   * @param deviceSeries returns the number of series that the device has
+   */
+  public List<ChunkSpan> chunks(FileKey file, SeriesKey series, IntSupplier deviceSeries)
+      throws StatusException {
     DeviceChunks device = indexes.getIfPresent(new DeviceOfFile(file, series.device(), ""));
     if (device != null && !device.slices().isEmpty()) {
       String slice = device.sliceOf(series.measurement());
       device = slices.get(new DeviceOfFile(file, series.device(), slice));
     }
     if (device == null) {
-      device = load(file, open -> readIndex(open, file, series));
+      try (Reservation parsing = Reservation.open()) {
+        parsing.add((long) PARSED_SERIES_BYTES * deviceSeries.getAsInt());
+        device = load(file, open -> readIndex(open, file, series));
+      }
     }
     return device.series().getOrDefault(series.measurement(), List.of());
   }

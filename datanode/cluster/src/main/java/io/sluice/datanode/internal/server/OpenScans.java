@@ -1,12 +1,15 @@
 package io.sluice.datanode.internal.server;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.rpc.ScanResp;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.thread.Cancellation;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.request.RegionMessages;
 import io.sluice.datanode.result.BlockBytes;
 import io.sluice.datanode.routing.ResumedRows;
+import io.sluice.storage.read.BlockSizes;
 import io.sluice.storage.read.QueryMemory;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.read.ScanRequest;
@@ -40,14 +43,15 @@ final class OpenScans implements AutoCloseable {
   private final int scansMax;
   private final long idleMsMax;
   private final MonotonicClock clock;
-  private final QueryMemory memory = new QueryMemory(QueryMemory.Options.forOthers());
+  private final QueryMemory memory;
   private final ConcurrentMap<Long, OpenScan> scans = new ConcurrentHashMap<>();
 
   /** First id at random: a scan of this node's former life is not taken for one of now. */
   private final AtomicLong nextId =
       new AtomicLong(ThreadLocalRandom.current().nextLong(Long.MAX_VALUE / 2));
 
-  OpenScans(int scansMax, long idleMsMax, MonotonicClock clock) {
+  OpenScans(int scansMax, long idleMsMax, QueryMemory memory, MonotonicClock clock) {
+    this.memory = memory;
     this.scansMax = scansMax;
     this.idleMsMax = idleMsMax;
     this.clock = clock;
@@ -56,14 +60,14 @@ final class OpenScans implements AutoCloseable {
   /** Guarded by itself. */
   private static final class OpenScan {
     private final RowBlocks rows;
-    private final int columns;
+    private final QueryMemory.Share share;
     private long rowsLeft;
     private final Deque<TsBlock> parts = new ArrayDeque<>();
     private volatile long usedAtMs;
 
-    private OpenScan(RowBlocks rows, ScanRequest request, long nowMs) {
+    private OpenScan(RowBlocks rows, QueryMemory.Share share, ScanRequest request, long nowMs) {
       this.rows = rows;
-      this.columns = request.columns().size();
+      this.share = share;
       this.rowsLeft = request.limitRows() == 0 ? Long.MAX_VALUE : request.limitRows();
       this.usedAtMs = nowMs;
     }
@@ -85,13 +89,33 @@ final class OpenScans implements AutoCloseable {
       }
       return parts.pop();
     }
+
+    private ScanResp answer() throws StatusException, IOException {
+      TsBlock block = next();
+      if (block == null) {
+        rowsLeft = 0;
+        return new ScanResp(RegionMessages.OK);
+      }
+      rowsLeft -= block.getPositionCount();
+      // The bytes and their frame are sent after this call, so they count until the next one.
+      Reservation.current().resize(2 * BlockSizes.of(block));
+      return new ScanResp(RegionMessages.OK).setBlock(BlockBytes.of(block));
+    }
+
+    private void close() {
+      share.close();
+      rows.close();
+    }
   }
 
-  /** Takes over {@code rows}, which answer {@code request}, and answers the first block. */
-  ScanResp open(RowBlocks rows, ScanRequest request) throws StatusException {
-    OpenScan scan = new OpenScan(rows, request, clock.nowMs());
+  /** Opens the rows that answer {@code request}, and answers the first block. */
+  <E extends Exception> ScanResp open(Cancellation.Work<RowBlocks, E> rows, ScanRequest request)
+      throws StatusException, E {
+    QueryMemory.Share share = memory.share();
+    // Opening a scan reserves nothing yet.
+    OpenScan scan = new OpenScan(share.run(rows), share, request, clock.nowMs());
     if (scans.size() >= scansMax && !closeIdlest()) {
-      rows.close();
+      scan.close();
       throw new StatusException(
           StatusCode.EXECUTE_ERROR,
           "This DataNode already serves the maximum of "
@@ -118,15 +142,9 @@ final class OpenScans implements AutoCloseable {
         throw gone(id);
       }
       boolean more = false;
-      try (QueryMemory.Share share = memory.share()) {
-        share.needColumnsOfRegion(scan.columns);
-        TsBlock block = scan.next();
+      try {
+        ScanResp answer = scan.share.run(scan::answer);
         scan.usedAtMs = clock.nowMs();
-        if (block == null) {
-          return new ScanResp(RegionMessages.OK);
-        }
-        ScanResp answer = new ScanResp(RegionMessages.OK).setBlock(BlockBytes.of(block));
-        scan.rowsLeft -= block.getPositionCount();
         more = scan.rowsLeft > 0;
         return more ? answer.setScanId(id) : answer;
       } catch (IOException e) {
@@ -181,7 +199,7 @@ final class OpenScans implements AutoCloseable {
 
   private void remove(long id, OpenScan scan) {
     if (scans.remove(id, scan)) {
-      scan.rows.close();
+      scan.close();
     }
   }
 

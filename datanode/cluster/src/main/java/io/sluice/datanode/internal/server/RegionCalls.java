@@ -38,6 +38,7 @@ import io.sluice.common.rpc.WrittenTimesReq;
 import io.sluice.common.rpc.WrittenTimesResp;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.thread.Cancellation;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.request.BroughtSeriesRequest;
 import io.sluice.datanode.request.ChangedTimesRequest;
@@ -62,6 +63,7 @@ import io.sluice.datanode.routing.ElsewhereException;
 import io.sluice.datanode.routing.LocalRegionCall;
 import io.sluice.datanode.routing.RegionCall;
 import io.sluice.datanode.routing.RegionRoutes;
+import io.sluice.storage.read.QueryMemory;
 import io.sluice.storage.read.ScanRequest;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.replica.LocalRegion;
@@ -76,6 +78,7 @@ import java.util.UUID;
  */
 abstract class RegionCalls implements DataNodeService.Iface, AutoCloseable {
   private final RegionRoutes.Local local;
+  private final QueryMemory memory = new QueryMemory(QueryMemory.Options.forOthers());
   private final OpenScans scans;
   private final CancelledReads cancelled = new CancelledReads();
   private final PeerFeeding feeding;
@@ -92,7 +95,7 @@ abstract class RegionCalls implements DataNodeService.Iface, AutoCloseable {
       long idleMsMax,
       MonotonicClock clock) {
     this.local = local;
-    this.scans = new OpenScans(scansMax, idleMsMax, clock);
+    this.scans = new OpenScans(scansMax, idleMsMax, memory, clock);
     this.feeding = new PeerFeeding(local.regions(), peers, idleMsMax, clock);
   }
 
@@ -133,14 +136,18 @@ abstract class RegionCalls implements DataNodeService.Iface, AutoCloseable {
     return answer(
         "Find series",
         () ->
-            query.isDeleted()
-                ? DeletedSeriesRequest.toWire(ask(query.getRegion(), new DeletedSeriesRequest()))
-                : SeriesRequest.toWire(
-                    ask(
-                        query.getRegion(),
-                        query.isSetBroughtBy()
-                            ? new BroughtSeriesRequest(UUID.fromString(query.getBroughtBy()))
-                            : SeriesRequest.of(query))),
+            forQuery(
+                () ->
+                    query.isDeleted()
+                        ? DeletedSeriesRequest.toWire(
+                            ask(query.getRegion(), new DeletedSeriesRequest()))
+                        : SeriesRequest.toWire(
+                            ask(
+                                query.getRegion(),
+                                query.isSetBroughtBy()
+                                    ? new BroughtSeriesRequest(
+                                        UUID.fromString(query.getBroughtBy()))
+                                    : SeriesRequest.of(query)))),
         SeriesResp::new);
   }
 
@@ -152,7 +159,7 @@ abstract class RegionCalls implements DataNodeService.Iface, AutoCloseable {
           ScanRequest request = ScanMessages.fromWire(req);
           return cancelled
               .of(req.getReadId())
-              .run(() -> scans.open(replica(req.getRegion()).scan(request), request));
+              .run(() -> scans.open(() -> replica(req.getRegion()).scan(request), request));
         },
         ScanResp::new);
   }
@@ -187,10 +194,14 @@ abstract class RegionCalls implements DataNodeService.Iface, AutoCloseable {
     return answer(
         "Summarize",
         () ->
-            SummaryRequest.toWire(
-                cancelled
-                    .of(req.getScan().getReadId())
-                    .run(() -> ask(req.getScan().getRegion(), SummaryRequest.fromWire(req)))),
+            cancelled
+                .of(req.getScan().getReadId())
+                .run(
+                    () ->
+                        forQuery(
+                            () ->
+                                SummaryRequest.toWire(
+                                    ask(req.getScan().getRegion(), SummaryRequest.fromWire(req))))),
         ScanResp::new);
   }
 
@@ -361,6 +372,14 @@ abstract class RegionCalls implements DataNodeService.Iface, AutoCloseable {
   private <T> T ask(String regionUuid, RegionRequest<T> request)
       throws StatusException, ElsewhereException {
     return replica(regionUuid).ask(request);
+  }
+
+  /** Computes and encodes a part of another node's query within the memory for those. */
+  private <T> T forQuery(Cancellation.Work<T, ElsewhereException> work)
+      throws StatusException, ElsewhereException {
+    try (QueryMemory.Share share = memory.share()) {
+      return share.run(work);
+    }
   }
 
   /** A call from another node never goes on to a third one. */

@@ -1,6 +1,6 @@
 package io.sluice.datanode.statement.running;
 
-import io.sluice.common.memory.HeapBudget;
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.request.RegionRequest;
 import io.sluice.datanode.request.SeriesRequest;
@@ -12,12 +12,11 @@ import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.storage.point.ListingMeter;
 import io.sluice.storage.point.SeriesInfo;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The cluster's regions for a statement that lists series. The memory of the lists is reserved for
- * the call that {@link QueryLimit} has bound to the thread.
+ * The cluster's regions for a statement that lists series. The memory of the lists is added to the
+ * reservation that is bound to the thread.
  *
  * @param planned whether the statement builds a query plan, with a path for each series
  */
@@ -48,21 +47,18 @@ public record MeteredListings(ClusterRegions regions, QueryLimit limit, boolean 
     }
 
     private List<SeriesInfo> list(SeriesRequest request) throws StatusException {
-      Optional<HeapBudget.Lease> lease = of.limit.listings();
-      if (lease.isEmpty()) {
-        return region.ask(request);
-      }
+      Reservation memory = Reservation.current();
       AtomicLong reserved = new AtomicLong();
       ListingMeter meter =
           (device, series) -> {
-            lease.get().add(series * of.bytes(device));
+            memory.add(series * of.bytes(device));
             reserved.addAndGet(series * of.bytes(device));
           };
       List<SeriesInfo> found =
           region.ask(new SeriesRequest(request.patterns(), request.filter(), meter));
       // The answer of another node has not passed the meter.
       long bytes = found.stream().mapToLong(series -> of.bytes(series.device())).sum();
-      lease.get().add(Math.max(0, bytes - reserved.get()));
+      memory.add(Math.max(0, bytes - reserved.get()));
       return found;
     }
   }

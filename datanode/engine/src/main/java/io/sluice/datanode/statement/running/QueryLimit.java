@@ -1,6 +1,5 @@
 package io.sluice.datanode.statement.running;
 
-import io.sluice.common.memory.HeapBudget;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.thread.Cancellation;
@@ -9,42 +8,16 @@ import io.sluice.datanode.routing.ParallelCalls;
 import java.util.Optional;
 
 /**
- * Enforces the time-out that a client has set for a call, and the memory for the series that the
- * call lists. The limits are bound to the thread that serves the call, so that the query ends
- * wherever it reads. Thread-safe.
+ * Enforces the time-out that a client has set for a call. The limit is bound to the thread that
+ * serves the call, so that the query ends wherever it reads. Thread-safe.
  */
 public final class QueryLimit {
   private final ThreadLocal<End> ends = new ThreadLocal<>();
-  private final HeapBudget listings;
-
-  /** Creates the limits for the heap of this process. */
-  public QueryLimit() {
-    this(Runtime.getRuntime().maxMemory());
-  }
-
-  QueryLimit(long heapBytes) {
-    listings =
-        new HeapBudget(
-            new HeapBudget.Limits(
-                heapBytes / 3,
-                heapBytes / 16,
-                120_000,
-                () ->
-                    new StatusException(
-                        StatusCode.EXECUTE_ERROR,
-                        "The statement matches more series than fit into the %d MB that it may use to list them. Use a narrower pattern, or raise SLUICE_HEAP."
-                            .formatted((heapBytes / 3) >> 20)),
-                () ->
-                    new StatusException(
-                        StatusCode.EXECUTE_ERROR,
-                        "Other statements are using the memory for lists of series. Try again later.")));
-  }
 
   /**
    * @param atMs on {@code clock}; Long.MAX_VALUE for never
    */
-  private record End(
-      RunningQuery query, MonotonicClock clock, long atMs, HeapBudget.Lease listings) {
+  private record End(RunningQuery query, MonotonicClock clock, long atMs) {
     /** Statements that are not listed as queries, such as writes, are never cancelled. */
     Optional<StatusException> reason() {
       if (query.listing() == null) {
@@ -82,8 +55,8 @@ public final class QueryLimit {
       long nowMs = clock.nowMs();
       atMs = nowMs + Math.min(leftMs, Long.MAX_VALUE - nowMs);
     }
-    try (HeapBudget.Lease lease = listings.lease()) {
-      var end = new End(query, clock, atMs, lease);
+    try {
+      var end = new End(query, clock, atMs);
       ends.set(end);
       return new Cancellation(end::reason).run(work::run);
     } finally {
@@ -104,11 +77,6 @@ public final class QueryLimit {
         ends.set(before);
       }
     };
-  }
-
-  /** Returns the memory for the lists of this thread's call; empty outside a call. */
-  Optional<HeapBudget.Lease> listings() {
-    return Optional.ofNullable(ends.get()).map(End::listings);
   }
 
   void check() throws StatusException {

@@ -1,5 +1,6 @@
 package io.sluice.datanode.statement.schema;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.ttl.DatabaseTtl;
@@ -20,7 +21,10 @@ import org.apache.tsfile.enums.TSDataType;
 
 /** The results of SHOW DEVICES and COUNT DEVICES. */
 record DeviceTable(ClusterRegions regions, Templates templates) {
-  StatementResult show(SeriesStatement.ShowDevices show) throws StatusException {
+  /** The heap for a device in a map and in a row of the result. */
+private static final int DEVICE_BYTES = 100;
+
+StatementResult show(SeriesStatement.ShowDevices show) throws StatusException {
     ResultTable table = new ResultTable().text("Device");
     if (show.withDatabase()) {
       table.text("Database");
@@ -58,7 +62,7 @@ record DeviceTable(ClusterRegions regions, Templates templates) {
       series = ActiveSeries.among(regions, series, active.times());
     }
     Map<String, Found> devices = new TreeMap<>();
-    series.forEach(one -> devices.put(one.series().device(), one));
+    for (Found one : series) { if (devices.put(one.series().device(), one) == null) { Reservation.current().add(DEVICE_BYTES); } }
     return devices.values();
   }
 

@@ -1,5 +1,6 @@
 package io.sluice.datanode.statement.schema;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.DatabaseInfo;
 import io.sluice.common.status.StatusException;
@@ -9,11 +10,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.HashSet;
+import java.util.Set;
 
 /** Databases, devices and series as one tree of nodes, for statements about its levels. */
 final class PathTree {
-  private final ClusterRegions regions;
+  /** The heap for a path in a map and in a row of the result, besides its characters. */
+private static final int ENTRY_BYTES = 160;
+
+private final ClusterRegions regions;
 
   PathTree(ClusterRegions regions) {
     this.regions = regions;
@@ -71,10 +76,7 @@ final class PathTree {
   }
 
   private static void add(
-      Map<String, NodeType> children, List<String> nodes, int size, NodeType type) {
-    children.merge(
-        String.join(".", nodes.subList(0, size)),
-        type,
+      Map<String, NodeType> children, List<String> nodes, int size, NodeType type) throws StatusException { children.merge(reserved(children.keySet(), nodes, size), type,
         (one, other) -> one.compareTo(other) < 0 ? one : other);
   }
 
@@ -85,24 +87,31 @@ final class PathTree {
    */
   int nodes(PathPattern pattern, int level) throws StatusException {
     regions.refreshIfReachable();
-    List<List<String>> paths = new ArrayList<>();
+    Set<String> nodes = new HashSet<>();
     for (DatabaseInfo database : regions.catalog().getDatabases()) {
-      paths.add(PathPattern.split(database.getName()));
+      addNode(nodes, PathPattern.split(database.getName()), pattern, level);
     }
     List<PathPattern> patterns = List.of(pattern, below(pattern));
     for (ClusterSeriesSearch.Found one : ClusterSeriesSearch.matching(regions, patterns, null)) {
-      paths.add(PathPattern.split(one.series().key().path()));
-    }
-    TreeSet<String> nodes = new TreeSet<>();
-    for (List<String> path : paths) {
-      for (int size = level + 1; size <= path.size(); size++) {
-        if (pattern.matches(path.subList(0, size))) {
-          nodes.add(String.join(".", path.subList(0, level + 1)));
-          break;
-        }
+      addNode(nodes, PathPattern.split(one.series().key().path()), pattern, level); }
+    return nodes.size(); }
+
+  private static void addNode(Set<String> nodes, List<String> path, PathPattern pattern, int level) throws StatusException {
+    for (int size = level + 1; size <= path.size(); size++) {
+      if (pattern.matches(path.subList(0, size))) {
+        nodes.add(reserved(nodes, path, level + 1));
+        return;
       }
     }
-    return nodes.size();
+  }
+
+  /** Returns the path of some first nodes, and reserves its memory unless it is known. */
+  private static String reserved(Set<String> known, List<String> nodes, int size) throws StatusException {
+    String path = String.join(".", nodes.subList(0, size));
+    if (!known.contains(path)) {
+      Reservation.current().add((long) ENTRY_BYTES + path.length());
+    }
+    return path;
   }
 
   /** The number of matching series below each node of a level. */
@@ -113,7 +122,7 @@ final class PathTree {
         ClusterSeriesSearch.matching(regions, List.of(pattern), filter)) {
       List<String> nodes = PathPattern.split(one.series().key().path());
       if (nodes.size() > level) {
-        counts.merge(String.join(".", nodes.subList(0, level + 1)), 1L, Long::sum);
+        counts.merge(reserved(counts.keySet(), nodes, level + 1), 1L, Long::sum);
       }
     }
     return counts;

@@ -1,5 +1,6 @@
 package io.sluice.datanode.statement.schema;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
@@ -28,7 +29,10 @@ final class SeriesTable {
   private static final List<String> DEADBAND_PARAMETERS =
       List.of("compdev", "compmintime", "compmaxtime");
 
-  private SeriesTable() {}
+  /** The heap for the key and the last time of a series in a map. */
+private static final int LAST_TIME_BYTES = 88;
+
+private SeriesTable() {}
 
   static ResultTable of(ClusterRegions regions, SeriesStatement.Show show) throws StatusException {
     PathPattern pattern = PathPattern.of(show.pattern());
@@ -52,7 +56,8 @@ final class SeriesTable {
     }
     List<ClusterSeriesSearch.Found> ordered = new ArrayList<>(found);
     if (order == Order.BY_LAST_TIME) {
-      Map<SeriesKey, Long> times = new HashMap<>();
+      Reservation.current().add((long) LAST_TIME_BYTES * found.size());
+Map<SeriesKey, Long> times = new HashMap<>();
       for (ClusterSeriesSearch.Found one : found) {
         times.put(one.series().key(), lastTimeMs(one));
       }

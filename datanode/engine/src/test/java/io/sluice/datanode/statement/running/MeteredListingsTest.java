@@ -1,5 +1,7 @@
 package io.sluice.datanode.statement.running;
 
+import io.sluice.storage.read.QueryMemory;
+import io.sluice.common.memory.Reservation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,20 +16,20 @@ import org.junit.jupiter.api.Test;
 
 class MeteredListingsTest {
   private final FakeCluster cluster = new FakeCluster();
-  private final QueryLimit limit = new QueryLimit(30_000);
+  private final QueryLimit limit = new QueryLimit();
+private final QueryMemory memory = new QueryMemory(new QueryMemory.Options(8 << 20, 0, 0));
 
   private int list(String pattern) throws StatusException {
     RunningQuery query = new RunningQueries(1, () -> 0).begin(() -> "select", () -> 0, 0);
     MeteredListings regions = new MeteredListings(cluster, limit, true);
-    return limit.within(
-        query,
-        Long.MAX_VALUE,
-        () -> 0,
-        () -> SelectedSeries.matching(regions, List.of(PathPattern.parse(pattern))).size());
+    try (QueryMemory.Share share = memory.share()) {
+      return share.run(() -> {
+        Reservation.current().add((8 << 20) - 10_000);
+        return limit.within(query, Long.MAX_VALUE, () -> 0, () -> SelectedSeries.matching(regions, List.of(PathPattern.parse(pattern))).size()); }); }
   }
 
   @Test
-  void aListOfSeriesMustFitIntoItsShareOfTheHeap() throws Exception {
+  void aListOfSeriesMustFitIntoTheMemoryForQueries() throws Exception {
     for (int i = 0; i < 100; i++) {
       cluster
           .executor()

@@ -20,6 +20,7 @@ import io.sluice.sql.SqlParser;
 import io.sluice.sql.refusal.SqlException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.apache.tsfile.block.column.Column;
 
 /** The endpoints of IoTDB's Grafana data source. */
@@ -109,15 +110,21 @@ final class Grafana {
         block -> {
           ResultColumn first = cursor.columns().get(0);
           Column column = block.getColumn(first.block());
-          List<String> texts = new ArrayList<>();
-          for (int row = 0; row < block.getPositionCount(); row++) {
-            if (!column.isNull(row)) {
-              String text = ColumnText.of(first.type(), column, row);
-              boolean child = first.name().equals(CHILD_PATHS_COLUMN);
-              texts.add(child ? SqlParser.spelling(PathPattern.parse(text).lastNode()) : text);
-            }
-          }
-          values.append(texts.size(), i -> JsonColumn.quote(texts.get(i)));
+          int[] rows =
+              IntStream.range(0, block.getPositionCount())
+                  .filter(row -> !column.isNull(row))
+                  .toArray();
+          values.append(
+              rows.length,
+              i -> {
+                if (first.name().equals(CHILD_PATHS_COLUMN)) {
+                  PathPattern child =
+                      PathPattern.parse(ColumnText.of(first.type(), column, rows[i]));
+                  values.write(JsonColumn.quote(SqlParser.spelling(child.lastNode())));
+                } else {
+                  values.writeString(first.type(), column, rows[i]);
+                }
+              });
         });
     List<byte[]> parts = new ArrayList<>();
     values.addTo(parts);

@@ -51,6 +51,7 @@ final class QueryResult {
   static QueryResult read(Request request, Cursor cursor, int rowLimit, LongUnaryOperator shownTime)
       throws StatusException {
     QueryResult result = new QueryResult(request, cursor, shownTime);
+    JsonColumn.reserveHeadings(request, cursor);
     readBlocks(cursor, block -> result.append(block, rowLimit));
     return result;
   }
@@ -83,12 +84,14 @@ final class QueryResult {
     }
     if (cursor.withTime()) {
       timestamps.append(
-          count, row -> Long.toString(shownTime.applyAsLong(block.getTimeByIndex(row))));
+          count,
+          row -> timestamps.write(Long.toString(shownTime.applyAsLong(block.getTimeByIndex(row)))));
     }
     for (int i = 0; i < values.size(); i++) {
       ResultColumn described = cursor.columns().get(i);
       Column column = block.getColumn(described.block());
-      values.get(i).append(count, described.type(), column);
+      JsonColumn array = values.get(i);
+      array.append(count, row -> array.writeValue(described.type(), column, row));
     }
   }
 

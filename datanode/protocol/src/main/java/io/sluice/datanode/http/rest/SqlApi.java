@@ -7,7 +7,6 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.WallClock;
-import io.sluice.datanode.http.ColumnText;
 import io.sluice.datanode.http.HttpException;
 import io.sluice.datanode.http.Json;
 import io.sluice.datanode.http.JsonFields;
@@ -19,8 +18,6 @@ import io.sluice.datanode.session.Cursor;
 import io.sluice.datanode.session.Result;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.StringJoiner;
-import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
 
@@ -60,6 +57,7 @@ public final class SqlApi {
     SqlApi answer = new SqlApi(request, limit.asInt(DEFAULT_ROW_LIMIT));
     Result result = Statements.any(request.session(), sql);
     if (result instanceof Cursor cursor) {
+      JsonColumn.reserveHeadings(request, cursor);
       answer.read(cursor);
     }
     return answer.toResponse(result.note(), clock.nowMs());
@@ -78,7 +76,7 @@ public final class SqlApi {
   private int append(Cursor cursor, TsBlock block) throws StatusException {
     int count = Math.min(rowsLeft, block.getPositionCount());
     try {
-      rows.append(count, row -> json(cursor, block, row));
+      rows.append(count, row -> write(cursor, block, row));
     } catch (HttpException e) {
       throw new StatusException(e.code(), e.getMessage(), e);
     }
@@ -86,19 +84,15 @@ public final class SqlApi {
     return count;
   }
 
-  private static String json(Cursor cursor, TsBlock block, int row) {
-    StringJoiner values = new StringJoiner(",", "[", "]");
-    if (cursor.withTime()) {
-      values.add("\"" + block.getTimeByIndex(row) + "\"");
-    }
+  private void write(Cursor cursor, TsBlock block, int row) throws HttpException {
+    rows.write(cursor.withTime() ? "[\"" + block.getTimeByIndex(row) + "\"" : "[");
+    boolean first = !cursor.withTime();
     for (ResultColumn described : cursor.columns()) {
-      Column column = block.getColumn(described.block());
-      values.add(
-          column.isNull(row)
-              ? "null"
-              : JsonColumn.quote(ColumnText.of(described.type(), column, row)));
+      if (!first) { rows.write(','); }
+      rows.writeString(described.type(), block.getColumn(described.block()), row);
+      first = false;
     }
-    return values.toString();
+    rows.write(']');
   }
 
   private Response toResponse(String note, long nowMs) {

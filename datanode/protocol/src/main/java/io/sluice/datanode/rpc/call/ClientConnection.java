@@ -180,6 +180,7 @@ public final class ClientConnection {
       why = "an error of this node: " + e;
     } finally {
       metered = null;
+      session.endReply();
       if (!sent) {
         bytes.release();
       }

@@ -1,5 +1,6 @@
 package io.sluice.datanode.rpc.call;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.session.Cursor;
@@ -29,6 +30,9 @@ final class ClientSession {
 
   /** The cursor whose rows are in the reply that is being sent; null for other replies. */
   private Cursor delivering;
+
+  /** The memory of the reply that is being made; null if that has no rows. */
+  private Reservation replyMemory;
 
   private record Query(long statementId, Cursor cursor) {}
 
@@ -91,6 +95,20 @@ final class ClientSession {
               .formatted(queryId));
     }
     return query.cursor();
+  }
+
+  /** Returns an empty reply, whose memory stays reserved until {@link #endReply}. */
+  ReplyBlocks beginReply(Cursor cursor, int fetchRows) {
+    replyMemory = cursor.reserveReply();
+    return new ReplyBlocks(fetchRows, replyMemory);
+  }
+
+  /** The reply has been copied into its frame. */
+  void endReply() {
+    if (replyMemory != null) {
+      replyMemory.close();
+      replyMemory = null;
+    }
   }
 
   /** Reads the next rows of a query into a reply and returns whether more remain. */

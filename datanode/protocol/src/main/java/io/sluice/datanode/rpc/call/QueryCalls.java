@@ -1,5 +1,6 @@
 package io.sluice.datanode.rpc.call;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
@@ -9,7 +10,6 @@ import io.sluice.datanode.result.ResultColumn;
 import io.sluice.datanode.session.Cursor;
 import io.sluice.datanode.session.Result;
 import io.sluice.datanode.statement.schema.LegalPath;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -167,10 +167,10 @@ final class QueryCalls {
     boolean answered = false;
     try {
       TSExecuteStatementResp answer = described(cursor, wishes.form()).setQueryId(queryId);
-      ReplyBlocks reply = new ReplyBlocks(wishes.fetchRows());
+      ReplyBlocks reply = session.beginReply(cursor, wishes.fetchRows());
       answer.setMoreData(session.read(queryId, reply));
       if (wishes.form() != Form.BLOCKS) {
-        answer.setQueryDataSet(ValueLists.of(cursor.columns(), reply.blocks()));
+        answer.setQueryDataSet(reply.lists(cursor.columns()));
       }
       if (wishes.form() != Form.LISTS) {
         answer.setQueryResult(reply.blocks());
@@ -213,14 +213,14 @@ final class QueryCalls {
   /** A query that has ended answers so, for clients that ask until there is nothing more. */
   TSFetchResultsResp fetch(TSFetchResultsReq request, Form form) throws StatusException {
     if (session.hasEnded(request.queryId)) {
-      return fetched(List.of(), List.of(), false, form);
+      return fetched(List.of(), new ReplyBlocks(0, Reservation.open()), false, form);
     }
-    List<ResultColumn> columns = session.cursor(request.queryId).columns();
+    Cursor cursor = session.cursor(request.queryId);
     boolean answered = false;
     try {
-      ReplyBlocks reply = new ReplyBlocks(request.fetchSize);
+      ReplyBlocks reply = session.beginReply(cursor, request.fetchSize);
       boolean more = session.read(request.queryId, reply);
-      TSFetchResultsResp answer = fetched(columns, reply.blocks(), more, form);
+      TSFetchResultsResp answer = fetched(cursor.columns(), reply, more, form);
       answered = true;
       return answer;
     } finally {
@@ -239,12 +239,14 @@ final class QueryCalls {
   }
 
   private static TSFetchResultsResp fetched(
-      List<ResultColumn> columns, List<ByteBuffer> blocks, boolean more, Form form) {
-    TSFetchResultsResp answer = new TSFetchResultsResp(Answers.success(), !blocks.isEmpty(), true);
+      List<ResultColumn> columns, ReplyBlocks reply, boolean more, Form form)
+      throws StatusException {
+    TSFetchResultsResp answer =
+        new TSFetchResultsResp(Answers.success(), !reply.blocks().isEmpty(), true);
     if (form == Form.LISTS) {
-      answer.setQueryDataSet(ValueLists.of(columns, blocks));
+      answer.setQueryDataSet(reply.lists(columns));
     } else {
-      answer.setQueryResult(blocks);
+      answer.setQueryResult(reply.blocks());
     }
     answer.setMoreData(more);
     return answer;

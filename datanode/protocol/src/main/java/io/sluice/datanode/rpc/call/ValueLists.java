@@ -1,5 +1,8 @@
 package io.sluice.datanode.rpc.call;
 
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+
 import io.sluice.datanode.result.ResultColumn;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
@@ -7,6 +10,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +38,22 @@ final class ValueLists {
     return places;
   }
 
+  /** Returns the largest number of lists that have the values of one column of the blocks. */
+  static long copiesMax(List<ResultColumn> columns) {
+    return blockColumns(columns).stream()
+        .collect(groupingBy(place -> place, counting()))
+        .values()
+        .stream()
+        .max(Long::compare)
+        .orElse(0L);
+  }
+
+  private static Collection<Integer> blockColumns(List<ResultColumn> columns) {
+    Map<String, Integer> byName = new LinkedHashMap<>();
+    columns.forEach(column -> byName.putIfAbsent(column.name(), column.block()));
+    return byName.values();
+  }
+
   /**
    * @param blocks as {@link ReplyBlocks} collects them, which keeps a reply within its limits
    */
@@ -45,11 +65,10 @@ final class ValueLists {
       rows.add(block);
       count += block.getPositionCount();
     }
-    Map<String, Integer> blockColumns = new LinkedHashMap<>();
-    columns.forEach(column -> blockColumns.putIfAbsent(column.name(), column.block()));
+
     List<ByteBuffer> values = new ArrayList<>();
     List<ByteBuffer> bitmaps = new ArrayList<>();
-    for (int place : blockColumns.values()) {
+    for (int place : blockColumns(columns)) {
       byte[] bitmap = new byte[(count + Byte.SIZE - 1) / Byte.SIZE];
       values.add(ByteBuffer.wrap(values(rows, place, bitmap)));
       bitmaps.add(ByteBuffer.wrap(bitmap));

@@ -10,6 +10,9 @@ import io.sluice.storage.region.ApplyResult;
 import java.io.InputStream;
 import java.net.http.HttpResponse;
 import java.util.List;
+import java.util.HexFormat;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.stream.LongStream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
@@ -93,6 +96,20 @@ class RestApiTest extends HttpFixture {
     assertThat(send("POST", "/rest/v2/insertTablet", latin1, "Authorization", ROOT).body())
         .contains("line 2", "UTF-8");
     assertThat(cluster.databases).isEmpty();
+  }
+
+  /** Long values are converted in pieces, whose ends fall into characters of every length. */
+  @Test
+  void longTextsAndBlobsArriveUnchanged() throws Exception {
+    String text = "a\"°€\uD83D\uDE00\n\\x".repeat(9_001);
+    var mapper = new ObjectMapper();
+    assertThat(insert("TEXT", "[1]", mapper.writeValueAsString(List.of(text)))).isEqualTo(SUCCESS);
+    String sql = "select s, cast(s as blob) from root.db.d";
+    List<String> expected = List.of(text, "0x" + HexFormat.of().formatHex(text.getBytes(UTF_8)));
+
+    JsonNode rest = mapper.readTree(query(sql));
+
+    assertThat(List.of(rest.at("/values/0/0").asText(), rest.at("/values/1/0").asText())).isEqualTo(expected);
   }
 
   @Test

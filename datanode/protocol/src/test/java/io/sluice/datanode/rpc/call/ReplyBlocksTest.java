@@ -1,5 +1,7 @@
 package io.sluice.datanode.rpc.call;
 
+import io.sluice.storage.read.QueryMemory;
+import io.sluice.common.memory.Reservation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -36,7 +38,7 @@ class ReplyBlocksTest {
         new TsBlock(
             new TimeColumn(1, new long[] {5}),
             new IntColumn(1, Optional.empty(), new int[] {20_240_501}, TSDataType.DATE));
-    ReplyBlocks reply = new ReplyBlocks(1);
+    ReplyBlocks reply = new ReplyBlocks(1, Reservation.uncounted());
     reply.accept(day);
     ByteBuffer old = reply.blocks().get(0);
     assertThat(old.get(old.position() + Integer.BYTES)).isEqualTo(TSDataType.INT32.getType());
@@ -48,7 +50,7 @@ class ReplyBlocksTest {
     List<Long> times = new ArrayList<>();
     int replies = 0;
     while (left != null) {
-      ReplyBlocks reply = new ReplyBlocks(10_000);
+      ReplyBlocks reply = new ReplyBlocks(10_000, Reservation.uncounted());
       int taken;
       while (left != null && (taken = reply.accept(left)) > 0) {
         left = taken == left.getPositionCount() ? null : left.subTsBlock(taken);
@@ -73,8 +75,23 @@ class ReplyBlocksTest {
   @Test
   void aRowLargerThanAReplyIsRefused() {
     TsBlock huge = texts(2, ReplyBlocks.BLOCK_BYTES_MAX + 1);
-    assertThatThrownBy(() -> new ReplyBlocks(10).accept(huge))
+    assertThatThrownBy(() -> new ReplyBlocks(10, Reservation.uncounted()).accept(huge))
         .isInstanceOf(StatusException.class)
         .hasMessageContaining("exceeds the maximum size of a response");
+  }
+
+@Test
+  void aReplyIsReservedBeforeItIsWrittenAndOutlastsItsQuery() throws Exception {
+    var memory = new QueryMemory(new QueryMemory.Options(16 << 20, 0, 0));
+    QueryMemory.Share share = memory.share();
+    try (Reservation reserved = share.forReply()) {
+      var reply = new ReplyBlocks(1_000, reserved);
+
+      assertThat(reply.accept(texts(40, 1 << 20))).isEqualTo(4);
+      share.close();
+      assertThat(memory.usedBytes()).isGreaterThanOrEqualTo(reply.blocks().get(0).remaining());
+      assertThatThrownBy(() -> new ReplyBlocks(1, reserved).accept(texts(1, 13 << 20))).hasMessageContaining("dn_query_memory_bytes_max");
+    }
+    assertThat(memory.usedBytes()).isZero();
   }
 }

@@ -91,4 +91,10 @@ final class GreatestBy implements Accumulator {
   public void write(ColumnBuilder results) {
     value.write(results);
   }
+
+  @Override
+  public void discard() {
+    value.discard();
+    by.discard();
+  }
 }

@@ -97,7 +97,7 @@ final class GreatestValue implements Accumulator {
   }
 
   @Override
-  public void add(Column times, Column[] arguments, int from, int to) {
+  public void add(Column times, Column[] arguments, int from, int to) throws StatusException {
     Column values = arguments[0];
     int best = -1;
     for (int row = from; row < to; row++) {
@@ -111,7 +111,7 @@ final class GreatestValue implements Accumulator {
   }
 
   @Override
-  public void merge(Accumulator other) {
+  public void merge(Accumulator other) throws StatusException {
     KeptValue that = ((GreatestValue) other).value;
     if (!that.empty() && (value.empty() || rank.better(that.column(), 0, value.column(), 0))) {
       value.keep(that);
@@ -121,5 +121,10 @@ final class GreatestValue implements Accumulator {
   @Override
   public void write(ColumnBuilder results) {
     value.write(results);
+  }
+
+  @Override
+  public void discard() {
+    value.discard();
   }
 }

@@ -1,7 +1,6 @@
 package io.sluice.datanode.query.aggregate;
 
 import io.sluice.common.status.StatusException;
-import io.sluice.storage.read.QueryMemory;
 import io.sluice.storage.read.series.StepRule;
 import java.util.List;
 import java.util.Locale;
@@ -39,8 +38,7 @@ public record HeldAggregate(
   }
 
   /** Binds a function that has no {@linkplain #alternativeTo alternative}. */
-  public static HeldAggregate of(
-      List<TSDataType> types, Attributes attributes, QueryMemory.Kept memory)
+  public static HeldAggregate of(List<TSDataType> types, Attributes attributes)
       throws StatusException {
     String name = attributes.function().toLowerCase(Locale.ROOT);
     Arguments.require(name.endsWith("_by") ? 2 : 1, types, attributes);
@@ -67,8 +65,7 @@ public record HeldAggregate(
           new HeldAggregate(GreatestValue.least(TIMES, attributes), IntervalColumn.FIRST_TIME);
       case "max_time" ->
           new HeldAggregate(GreatestValue.greatest(TIMES, attributes), IntervalColumn.LAST_TIME);
-      case "median", "percentile" ->
-          weighted(Percentile.of(types, attributes, /* held= */ true, memory));
+      case "median", "percentile" -> weighted(Percentile.of(types, attributes, /* held= */ true));
       case "stddev", "stddev_pop" ->
           weighted(AggregateFunctions.named("stddev_pop").of(types, attributes));
       case "variance", "var_pop" ->

@@ -1,5 +1,8 @@
 package io.sluice.datanode.query.aggregate;
 
+import io.sluice.common.memory.Reservation;
+import io.sluice.common.status.StatusException;
+import io.sluice.storage.read.BlockSizes;
 import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.block.column.ColumnBuilder;
 import org.apache.tsfile.enums.TSDataType;
@@ -8,11 +11,15 @@ import org.apache.tsfile.enums.TSDataType;
 final class KeptValue {
   private final TSDataType type;
 
+  /** Null unless the value is a text or blob. */
+  private final Reservation memory;
+
   /** Of one position; null when nothing is kept. */
   private Column value;
 
   KeptValue(TSDataType type) {
     this.type = type;
+    this.memory = type.isBinary() ? Reservation.open() : null;
   }
 
   boolean empty() {
@@ -24,12 +31,27 @@ final class KeptValue {
     return value;
   }
 
-  void keep(Column column, int row) {
+  void keep(Column column, int row) throws StatusException {
+    reserve(column, row);
     value = column.getRegionCopy(row, 1);
   }
 
-  void keep(KeptValue other) {
+  void keep(KeptValue other) throws StatusException {
+    reserve(other.value, 0);
     value = other.value;
+  }
+
+  private void reserve(Column column, int row) throws StatusException {
+    if (memory != null) {
+      memory.resize(BlockSizes.ofText(column, row));
+    }
+  }
+
+  void discard() {
+    value = null;
+    if (memory != null) {
+      memory.close();
+    }
   }
 
   void write(ColumnBuilder results) {

@@ -31,7 +31,7 @@ final class LatestValue implements Accumulator {
   }
 
   @Override
-  public void add(Column times, Column[] arguments, int from, int to) {
+  public void add(Column times, Column[] arguments, int from, int to) throws StatusException {
     int best = -1;
     for (int row = from; row < to; row++) {
       if (!arguments[0].isNull(row)
@@ -50,7 +50,7 @@ final class LatestValue implements Accumulator {
   }
 
   @Override
-  public void merge(Accumulator other) {
+  public void merge(Accumulator other) throws StatusException {
     LatestValue that = (LatestValue) other;
     if (!that.value.empty() && (value.empty() || later(that.timeMs, timeMs))) {
       timeMs = that.timeMs;
@@ -61,5 +61,10 @@ final class LatestValue implements Accumulator {
   @Override
   public void write(ColumnBuilder results) {
     value.write(results);
+  }
+
+  @Override
+  public void discard() {
+    value.discard();
   }
 }

@@ -1,7 +1,6 @@
 package io.sluice.datanode.query.aggregate;
 
 import io.sluice.common.status.StatusException;
-import io.sluice.storage.read.QueryMemory;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.tsfile.block.column.Column;
@@ -21,15 +20,14 @@ public final class Percentile implements Accumulator {
   private final boolean interpolates;
   private final WeightedValues values;
 
-  private Percentile(double rank, boolean interpolates, QueryMemory.Kept memory) {
+  private Percentile(double rank, boolean interpolates) {
     this.rank = rank;
     this.interpolates = interpolates;
-    this.values = new WeightedValues(memory);
+    this.values = new WeightedValues();
   }
 
   /** Binds either function. The rows of held values have their weights as a second argument. */
-  public static Aggregation of(
-      List<TSDataType> types, Attributes attributes, boolean held, QueryMemory.Kept memory)
+  public static Aggregation of(List<TSDataType> types, Attributes attributes, boolean held)
       throws StatusException {
     Arguments.require(1, types, attributes);
     Arguments.requireNumber(types.get(0), attributes);
@@ -42,7 +40,7 @@ public final class Percentile implements Accumulator {
     if (!(rank >= 0 && rank <= 1)) {
       throw attributes.refusal("requires a rank from 0 to 1, as in percentile(x, 0.95)");
     }
-    return new Aggregation(TSDataType.DOUBLE, () -> new Percentile(rank, !held, memory));
+    return new Aggregation(TSDataType.DOUBLE, () -> new Percentile(rank, !held));
   }
 
   @Override

@@ -1,7 +1,8 @@
 package io.sluice.datanode.query.aggregate;
 
+import io.sluice.common.memory.Reservation;
+import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
-import io.sluice.storage.read.QueryMemory;
 import java.util.stream.IntStream;
 
 /** The total weight of each distinct number, in a hash table without boxing. Not thread-safe. */
@@ -13,17 +14,13 @@ final class WeightedValues {
   private static final int SLOTS_MAX = 1 << 29;
   private static final long MIXER = 0x9E3779B97F4A7C15L;
 
-  private final QueryMemory.Kept memory;
+  private final Reservation memory = Reservation.open();
   private double[] values = new double[0];
 
   /** A slot is free if its weight is 0. */
   private double[] weights = new double[0];
 
   private int size;
-
-  WeightedValues(QueryMemory.Kept memory) {
-    this.memory = memory;
-  }
 
   /** Adds a positive weight to a value that is not NaN. */
   void add(double value, double weight) throws StatusException {
@@ -82,10 +79,13 @@ final class WeightedValues {
       memory.add(
           slots > SLOTS_MAX ? Long.MAX_VALUE / 2 : (long) SLOT_BYTES * (slots - values.length));
     } catch (StatusException e) {
-      throw new StatusException(
-          e.code(),
-          "The distinct values of a median or percentile do not fit into dn_query_memory_bytes_max. Round them, as in median(round(x, 2)), or use shorter windows.",
-          e);
+      throw e.code() != StatusCode.EXECUTE_ERROR
+          ? e
+          : new StatusException(
+              e.code(),
+              e.getMessage()
+                  + " A median or percentile keeps all distinct values. Round them, as in median(round(x, 2)), or use shorter windows.",
+              e);
     }
   }
 

@@ -1,17 +1,33 @@
 package io.sluice.datanode.query.expression;
 
+import io.sluice.common.memory.Reservation;
+import io.sluice.common.status.StatusException;
+import io.sluice.storage.point.PointBatch;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.block.column.ColumnBuilder;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
 import org.apache.tsfile.read.common.block.TsBlockBuilder;
+import org.apache.tsfile.utils.Binary;
 
 /**
  * Builders of columns that clients of every version can read: newer types are stored as older ones.
  */
 public final class Builders {
+  /** The heap for each character while a text is built, which has several copies. */
+  public static final int BUILDING_BYTES_PER_CHAR = 4;
+
   private Builders() {}
+
+  /** Encodes a text that an expression has made, and reserves it with the expression's column. */
+  public static Binary text(String text) throws StatusException {
+    Reservation.current().add((long) PointBatch.BINARY_BYTES + text.length());
+    var encoded = new Binary(text, StandardCharsets.UTF_8);
+    Reservation.current().add(encoded.getLength() - text.length());
+    return encoded;
+  }
 
   public static TsBlockBuilder block(int rows, List<TSDataType> types) {
     return new TsBlockBuilder(rows, types.stream().map(Builders::stored).toList());

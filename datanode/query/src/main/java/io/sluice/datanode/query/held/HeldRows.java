@@ -1,9 +1,11 @@
 package io.sluice.datanode.query.held;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.thread.Cancellation;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.expression.InputColumn;
+import io.sluice.storage.read.BlockSizes;
 import io.sluice.storage.read.RowBlocks;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -41,6 +43,10 @@ public final class HeldRows implements RowBlocks {
   private final List<InputTrack> tracks = new ArrayList<>();
   private final Range range;
   private final int rowsMax;
+  private final Reservation memory = Reservation.open();
+
+  /** For the block that the tracks have read. */
+  private final Reservation read = memory.part();
 
   /** The first block that the tracks have not read; null after the last one. */
   private TsBlock following;
@@ -115,6 +121,7 @@ public final class HeldRows implements RowBlocks {
     if (passed == pointTimes.length && following != null && following.getStartTime() == time) {
       readPoints();
     }
+    memory.resize(BlockSizes.of(rowsMax, 2L + tracks.size()));
     Timeline timeline = timeline();
     int rows = timeline.rows();
     Column[] all = new Column[2 + 2 * tracks.size()];
@@ -145,6 +152,7 @@ public final class HeldRows implements RowBlocks {
 
   private void readPoints() throws StatusException {
     TsBlock block = following;
+    read.resize(BlockSizes.of(block));
     pointTimes = new long[block.getPositionCount()];
     for (int row = 0; row < pointTimes.length; row++) {
       pointTimes[row] = block.getTimeByIndex(row);
@@ -220,6 +228,7 @@ public final class HeldRows implements RowBlocks {
 
   @Override
   public void close() {
+    memory.close();
     scan.close();
   }
 }

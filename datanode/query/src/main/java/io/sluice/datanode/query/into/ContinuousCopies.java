@@ -1,5 +1,6 @@
 package io.sluice.datanode.query.into;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.query.Queries;
 import io.sluice.datanode.query.SelectedRows;
@@ -9,7 +10,6 @@ import io.sluice.datanode.result.ResultColumn;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.sql.statement.SelectInto;
 import io.sluice.storage.point.SeriesSpec;
-import io.sluice.storage.read.QueryMemory;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.region.entry.LogEntry;
 import java.time.ZoneId;
@@ -23,7 +23,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.tsfile.enums.TSDataType;
 
@@ -32,11 +31,7 @@ import org.apache.tsfile.enums.TSDataType;
  * write.
  */
 public record ContinuousCopies(
-    Queries queries,
-    ClusterRegions regions,
-    TargetWriter writer,
-    ZoneId zone,
-    Supplier<QueryMemory.Share> memory) {
+    Queries queries, ClusterRegions regions, TargetWriter writer, ZoneId zone) {
   /**
    * The targets of a statement.
    *
@@ -55,28 +50,30 @@ public record ContinuousCopies(
 
   /** Checks a statement without reading its rows. */
   public Plan plan(SelectInto statement, SelectedSeries series) throws StatusException {
-    try (QueryMemory.Share share = memory.get()) {
-      SelectedRows source = queries.continued(statement.query(), series, zone, share);
-      source.rows().blocks().close();
-      if (source.rows().columns().isEmpty()) {
-        return Plan.EMPTY;
-      }
-      var targets = new Targets(IntoQueries.copies(statement, source, share), regions, writer);
-      Map<String, Function<ResultColumn, Lineage>> byDevice = new HashMap<>();
-      Map<String, Lineage> lineages = new LinkedHashMap<>();
-      for (Map.Entry<String, Copy> target : targets.paths().entrySet()) {
-        String device = target.getValue().sourceDevice();
-        if (!byDevice.containsKey(device)) {
-          byDevice.put(device, source.plans().of(device));
-        }
-        lineages.put(target.getKey(), byDevice.get(device).apply(target.getValue().source()));
-      }
-      return new Plan(
-          lineages,
-          targets.unfit().entrySet().stream()
-              .map(one -> sourceName(one.getKey()) + ": " + one.getValue().getMessage())
-              .toList());
+    return Reservation.scoped(() -> planned(statement, series));
+  }
+
+  private Plan planned(SelectInto statement, SelectedSeries series) throws StatusException {
+    SelectedRows source = queries.continued(statement.query(), series, zone);
+    source.rows().blocks().close();
+    if (source.rows().columns().isEmpty()) {
+      return Plan.EMPTY;
     }
+    var targets = new Targets(IntoQueries.copies(statement, source), regions, writer);
+    Map<String, Function<ResultColumn, Lineage>> byDevice = new HashMap<>();
+    Map<String, Lineage> lineages = new LinkedHashMap<>();
+    for (Map.Entry<String, Copy> target : targets.paths().entrySet()) {
+      String device = target.getValue().sourceDevice();
+      if (!byDevice.containsKey(device)) {
+        byDevice.put(device, source.plans().of(device));
+      }
+      lineages.put(target.getKey(), byDevice.get(device).apply(target.getValue().source()));
+    }
+    return new Plan(
+        lineages,
+        targets.unfit().entrySet().stream()
+            .map(one -> sourceName(one.getKey()) + ": " + one.getValue().getMessage())
+            .toList());
   }
 
   private static String sourceName(Copy copy) {
@@ -87,21 +84,28 @@ public record ContinuousCopies(
   /** Computes the rows that a statement would write. */
   public void compute(SelectInto statement, SelectedSeries series, RowConsumer consumer)
       throws StatusException {
-    try (QueryMemory.Share share = memory.get()) {
-      SelectedRows source = queries.continued(statement.query(), series, zone, share);
-      try (RowBlocks rows = source.rows().blocks()) {
-        if (!source.rows().columns().isEmpty()) {
-          List<Copy> copies = IntoQueries.copies(statement, source, share);
-          new CopiedRows(
-                  copies,
-                  rows,
-                  source.rows().withTime(),
-                  statement.query().byDevice(),
-                  new Targets(copies, regions, writer),
-                  new Diversion(writer, consumer),
-                  regions.precision())
-              .next();
-        }
+    Reservation.scoped(
+        () -> {
+          copy(statement, series, consumer);
+          return null;
+        });
+  }
+
+  private void copy(SelectInto statement, SelectedSeries series, RowConsumer consumer)
+      throws StatusException {
+    SelectedRows source = queries.continued(statement.query(), series, zone);
+    try (RowBlocks rows = source.rows().blocks()) {
+      if (!source.rows().columns().isEmpty()) {
+        List<Copy> copies = IntoQueries.copies(statement, source);
+        new CopiedRows(
+                copies,
+                rows,
+                source.rows().withTime(),
+                statement.query().byDevice(),
+                new Targets(copies, regions, writer),
+                new Diversion(writer, consumer),
+                regions.precision())
+            .next();
       }
     }
   }

@@ -5,6 +5,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.datanode.query.Queries;
 import io.sluice.datanode.query.SelectedRows;
 import io.sluice.datanode.query.operator.RowsReadFirst;
+import io.sluice.datanode.query.plan.SelectedSeries;
 import io.sluice.datanode.result.ResultColumn;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.routing.ClusterRegions;
@@ -13,7 +14,6 @@ import io.sluice.storage.read.QueryMemory;
 import io.sluice.storage.read.RowBlocks;
 import java.time.ZoneId;
 import java.util.List;
-import java.util.function.Supplier;
 
 /** Executes SELECT INTO. Thread-safe. */
 public final class IntoQueries {
@@ -39,11 +39,10 @@ public final class IntoQueries {
    *
    * @param zone whose months GROUP BY means
    */
-  public StatementResult.Rows rows(SelectInto statement, ZoneId zone, QueryMemory.Share memory)
-      throws StatusException {
-    SelectedRows source = queries.selected(statement.query(), zone, memory);
+  public StatementResult.Rows rows(SelectInto statement, ZoneId zone) throws StatusException {
+    SelectedRows source = queries.selected(statement.query(), zone);
     try {
-      return rows(statement, source, memory);
+      return rows(statement, source);
     } catch (StatusException | RuntimeException | Error e) {
       source.rows().blocks().close();
       throw e;
@@ -51,35 +50,34 @@ public final class IntoQueries {
   }
 
   /** Returns the steps of SELECT INTO that a continuous query executes separately. */
-  public ContinuousCopies continuous(ZoneId zone, Supplier<QueryMemory.Share> memory) {
-    return new ContinuousCopies(queries, regions, writer, zone, memory);
+  public ContinuousCopies continuous(ZoneId zone) {
+    return new ContinuousCopies(queries, regions, writer, zone);
   }
 
   /** Fails if the targets of a statement do not fit its columns. */
   public static void requireFit(SelectInto statement, SelectedRows source) throws StatusException {
-    copies(statement, source, QueryMemory.unlimited());
+    copies(statement, source);
   }
 
-  static List<Copy> copies(SelectInto statement, SelectedRows source, QueryMemory.Share memory)
-      throws StatusException {
+  static List<Copy> copies(SelectInto statement, SelectedRows source) throws StatusException {
     List<ResultColumn> columns = source.rows().columns();
     Correspondence correspondence = new Correspondence(statement.targets());
-    List<Copy> copies =
-        statement.query().byDevice()
-            ? correspondence.byDevice(source.devices(), columns.subList(1, columns.size()))
-            : correspondence.byTime(columns);
-    memory.needColumns(copies.size());
-    return copies;
+    SelectedSeries.reserveColumns(
+        (long) (statement.query().byDevice() ? columns.size() - 1 : columns.size())
+            * Math.max(1, source.devices().size()));
+    return statement.query().byDevice()
+        ? correspondence.byDevice(source.devices(), columns.subList(1, columns.size()))
+        : correspondence.byTime(columns);
   }
 
-  private StatementResult.Rows rows(
-      SelectInto statement, SelectedRows source, QueryMemory.Share memory) throws StatusException {
+  private StatementResult.Rows rows(SelectInto statement, SelectedRows source)
+      throws StatusException {
     boolean byDevice = statement.query().byDevice();
     if (source.rows().columns().isEmpty()) {
       source.rows().blocks().close();
       return CopiedRows.table(byDevice).result();
     }
-    List<Copy> copies = copies(statement, source, memory);
+    List<Copy> copies = copies(statement, source);
     Targets targets = new Targets(copies, regions, writer);
     if (!targets.unfit().isEmpty()) {
       throw targets.unfit().values().iterator().next();
@@ -88,10 +86,16 @@ public final class IntoQueries {
     // One device's rows are read as they were when the first was, or behind what is written. The
     // next device is looked at when its turn comes.
     if (source.devices().size() > 1 && targets.paths().keySet().stream().anyMatch(source::reads)) {
-      rows = new RowsReadFirst(rows, memory.kept());
+      rows = new RowsReadFirst(rows);
     }
     return new CopiedRows(
             copies, rows, source.rows().withTime(), byDevice, targets, writer, regions.precision())
         .result();
+  }
+
+  /** The same for callers that still pass the share, which is bound to their thread. */
+  public StatementResult.Rows rows(SelectInto statement, ZoneId zone, QueryMemory.Share unused)
+      throws StatusException {
+    return rows(statement, zone);
   }
 }

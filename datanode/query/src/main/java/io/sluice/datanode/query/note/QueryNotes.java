@@ -1,5 +1,6 @@
 package io.sluice.datanode.query.note;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.TimeRange;
@@ -45,14 +46,13 @@ public record QueryNotes(Queries queries, TimeBase timeBase, Instant now) {
   private record Replacement(String sql, CheckedQuery query) {}
 
   /** Executes a query, and adds the note on it. */
-  public StatementResult select(Select select, String sql, QueryMemory.Share memory)
-      throws StatusException {
+  public StatementResult select(Select select, String sql) throws StatusException {
     if (select.last()) {
-      return queries.select(select, timeBase.zone(), memory);
+      return queries.select(select, timeBase.zone());
     }
     SelectedSeries series = queries.seriesOf(select);
     return queries
-        .select(select, series, timeBase.zone(), memory)
+        .select(select, series, timeBase.zone())
         .withNote(on(select, /* continuous= */ false, series, sql));
   }
 
@@ -68,8 +68,11 @@ public record QueryNotes(Queries queries, TimeBase timeBase, Instant now) {
       return "";
     }
     try {
-      return noteOn(
-          checked(select, continuous, series == null ? queries.seriesOf(select) : series), sql);
+      return Reservation.scoped(
+          () ->
+              noteOn(
+                  checked(select, continuous, series == null ? queries.seriesOf(select) : series),
+                  sql));
     } catch (StatusException | RuntimeException e) {
       LOG.debug("Could not check a query for mistakes", e);
       return "";
@@ -153,13 +156,12 @@ public record QueryNotes(Queries queries, TimeBase timeBase, Instant now) {
       series = queries.held(series);
     }
     Select instant = select.within(new TimeRange(0, 0));
-    QueryMemory.Share memory = QueryMemory.unlimited();
     if (into.isPresent()) {
-      SelectedRows source = queries.continued(instant, series, timeBase.zone(), memory);
+      SelectedRows source = queries.continued(instant, series, timeBase.zone());
       source.rows().blocks().close();
       IntoQueries.requireFit(into.get(), source);
     } else {
-      queries.select(instant, series, timeBase.zone(), memory).blocks().close();
+      queries.select(instant, series, timeBase.zone()).blocks().close();
     }
     return new Replacement(sql, checked(select, before.continuous(), series));
   }
@@ -180,5 +182,11 @@ public record QueryNotes(Queries queries, TimeBase timeBase, Instant now) {
         queries,
         timeBase,
         timeBase.precision().timestamp(now));
+  }
+
+  /** The same for callers that still pass the share, which is bound to their thread. */
+  public StatementResult select(Select select, String sql, QueryMemory.Share unused)
+      throws StatusException {
+    return select(select, sql);
   }
 }

@@ -11,7 +11,6 @@ import io.sluice.sql.statement.GroupBy;
 import io.sluice.sql.statement.Hold;
 import io.sluice.sql.statement.Select;
 import io.sluice.sql.statement.Slice;
-import io.sluice.storage.read.QueryMemory;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.read.series.Statistic;
 import java.time.Duration;
@@ -130,10 +129,7 @@ record UnknownTime(CheckedQuery query) {
         all.stream().mapToLong(one -> lasts.getOrDefault(one, Long.MAX_VALUE)).max().orElseThrow();
     TimeRange read = times.intersect(new TimeRange(Collections.min(firsts.values()), end));
     StatementResult.Rows known =
-        query
-            .queries()
-            .select(
-                knownTimes(all, read), series, query.timeBase().zone(), QueryMemory.unlimited());
+        query.queries().select(knownTimes(all, read), series, query.timeBase().zone());
     try (RowBlocks rows = known.blocks()) {
       TsBlock block = rows.next();
       for (int i = 0; i < all.size(); i++) {

@@ -1,5 +1,6 @@
 package io.sluice.datanode.query.operator;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusException;
 import io.sluice.storage.read.NoRows;
 import io.sluice.storage.read.RowBlocks;
@@ -18,6 +19,7 @@ public final class DeviceRows implements RowBlocks {
   private final Iterator<String> devices;
   private final Opener opener;
   private RowBlocks rows = NoRows.INSTANCE;
+  private final Reservation memory = Reservation.open();
   private Binary device;
 
   /** Opens the rows of a device. One device is open at a time. */
@@ -44,7 +46,7 @@ public final class DeviceRows implements RowBlocks {
       }
       String next = devices.next();
       device = new Binary(next, StandardCharsets.UTF_8);
-      rows = opener.open(next);
+      rows = memory.replace(() -> opener.open(next));
     }
   }
 
@@ -65,6 +67,7 @@ public final class DeviceRows implements RowBlocks {
 
   @Override
   public void close() {
+    memory.close();
     rows.close();
   }
 }

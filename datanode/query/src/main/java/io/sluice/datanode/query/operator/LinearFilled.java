@@ -4,7 +4,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.datanode.query.expression.Builders;
 import io.sluice.datanode.query.expression.Dates;
 import io.sluice.datanode.query.expression.Order;
-import io.sluice.storage.read.QueryMemory;
+import io.sluice.storage.read.BlockSizes;
 import io.sluice.storage.read.RowBlocks;
 import java.math.BigInteger;
 import java.time.LocalDate;
@@ -23,7 +23,7 @@ import org.apache.tsfile.read.common.block.TsBlock;
  */
 public final class LinearFilled extends RowsOver {
   private final List<TSDataType> types;
-  private final QueryMemory.Kept memory;
+
   private final Deque<TsBlock> waiting = new ArrayDeque<>();
 
   /** The last value of each column before the first waiting block. */
@@ -36,13 +36,9 @@ public final class LinearFilled extends RowsOver {
    */
   private record Point(long timeMs, Column value) {}
 
-  /**
-   * @param memory for the blocks that wait; closed with the rows
-   */
-  public LinearFilled(RowBlocks rows, List<TSDataType> types, QueryMemory.Kept memory) {
+  public LinearFilled(RowBlocks rows, List<TSDataType> types) {
     super(rows);
     this.types = types;
-    this.memory = memory;
     this.before = new Point[types.size()];
   }
 
@@ -52,18 +48,18 @@ public final class LinearFilled extends RowsOver {
       TsBlock block = rows.next();
       ended = block == null;
       if (!ended) {
-        memory.add(block.getRetainedSizeInBytes());
+        memory.add(BlockSizes.of(block));
         waiting.add(block);
       }
     }
     if (waiting.isEmpty()) {
       return null;
     }
+    long bytes = BlockSizes.of(waiting.peek());
+    memory.resize(bytes);
     TsBlock filled = fill(waiting.peek());
     waiting.remove();
-    if (waiting.isEmpty()) {
-      memory.clear();
-    }
+    memory.release(bytes);
     return filled;
   }
 
@@ -182,7 +178,7 @@ public final class LinearFilled extends RowsOver {
   @Override
   public void close() {
     waiting.clear();
-    memory.close();
+
     super.close();
   }
 }

@@ -2,7 +2,9 @@ package io.sluice.datanode.query.operator;
 
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.query.expression.Builders;
+import io.sluice.storage.read.BlockSizes;
 import io.sluice.storage.read.RowBlocks;
+import java.util.Arrays;
 import java.util.List;
 import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.block.column.ColumnBuilder;
@@ -51,11 +53,19 @@ public final class PreviousFilled extends RowsOver {
     if (block == null) {
       return null;
     }
+    memory.resize(BlockSizes.of(block.getPositionCount(), values.length) + textBytes());
     Column[] columns = block.getValueColumns().clone();
     for (int i = 0; i < columns.length; i++) {
       columns[i] = fill(i, block);
     }
     return new TsBlock(block.getPositionCount(), block.getTimeColumn(), columns);
+  }
+
+  /** The previous texts outlast the blocks that they came in. */
+  private long textBytes() {
+    return Arrays.stream(values)
+        .mapToLong(value -> value == null ? 0 : BlockSizes.ofText(value, 0))
+        .sum();
   }
 
   private Column fill(int index, TsBlock block) {

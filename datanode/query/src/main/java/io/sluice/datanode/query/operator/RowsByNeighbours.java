@@ -1,11 +1,12 @@
 package io.sluice.datanode.query.operator;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.query.aggregate.Accumulator;
 import io.sluice.storage.read.RowBlocks;
+import java.util.stream.Stream;
 import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.read.common.block.TsBlock;
-import org.apache.tsfile.read.common.block.TsBlockBuilder;
 
 /**
  * GROUP BY VARIATION, CONDITION, SESSION and COUNT: a row for each group, with the time of its
@@ -16,6 +17,8 @@ public final class RowsByNeighbours extends RowsOver {
 
   private final Groups groups;
   private final Grouping grouping;
+  private final Evaluation groupedBy;
+  private final Reservation accumulators = memory.part();
 
   /** Null when no group is open. */
   private Accumulator[] group;
@@ -32,12 +35,14 @@ public final class RowsByNeighbours extends RowsOver {
     super(rows);
     this.groups = groups;
     this.grouping = grouping;
+    this.groupedBy = new Evaluation(Stream.ofNullable(grouping.value()).toList(), memory);
   }
 
   @Override
   public TsBlock next() throws StatusException {
-    TsBlockBuilder answer = groups.answer(BLOCK_ROWS);
-    while (!ended && answer.getPositionCount() < BLOCK_ROWS) {
+    accumulators.resize(groups.heapBytes(1));
+    AggregatedRows answer = groups.answer(BLOCK_ROWS, memory);
+    while (!ended && !answer.isFull()) {
       TsBlock block = rows.next();
       if (block == null) {
         ended = true;
@@ -49,9 +54,9 @@ public final class RowsByNeighbours extends RowsOver {
     return answer.isEmpty() ? null : answer.build();
   }
 
-  private void take(TsBlock block, TsBlockBuilder answer) throws StatusException {
+  private void take(TsBlock block, AggregatedRows answer) throws StatusException {
     groups.take(block);
-    Column values = grouping.value() == null ? null : grouping.value().evaluate(block);
+    Column values = grouping.value() == null ? null : groupedBy.of(block)[0];
     int from = 0;
     for (int row = 0; row < block.getPositionCount(); row++) {
       Grouping.Place place = grouping.place(block, values, row);
@@ -86,7 +91,7 @@ public final class RowsByNeighbours extends RowsOver {
     }
   }
 
-  private void close(TsBlockBuilder answer) throws StatusException {
+  private void close(AggregatedRows answer) throws StatusException {
     if (group != null && grouping.answered(rowCount)) {
       groups.write(group, firstMs, lastMs, answer);
     } else if (group != null) {

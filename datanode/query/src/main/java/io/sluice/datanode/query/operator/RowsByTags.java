@@ -2,6 +2,7 @@ package io.sluice.datanode.query.operator;
 
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.query.expression.Builders;
+import io.sluice.storage.read.BlockSizes;
 import io.sluice.storage.read.RowBlocks;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -48,8 +49,13 @@ public final class RowsByTags extends RowsOver {
 
   @Override
   public TsBlock next() throws StatusException {
-    TsBlockBuilder answer = Builders.block(BLOCK_ROWS, types);
-    while (answer.getPositionCount() < BLOCK_ROWS && look()) {
+    int rowsMax = BlockSizes.rowsFitting(types.size(), BLOCK_ROWS);
+    memory.resize(BlockSizes.of(rowsMax, types.size()));
+    TsBlockBuilder answer = Builders.block(rowsMax, types);
+    // The texts of the answer are reserved as long as the block that they came in.
+    while (answer.getPositionCount() < rowsMax
+        && (answer.isEmpty() || row < block.getPositionCount())
+        && look()) {
       write(answer);
       group = (group + 1) % groups.size();
       row += group == 0 ? 1 : 0;

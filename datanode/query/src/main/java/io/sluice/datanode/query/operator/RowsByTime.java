@@ -1,5 +1,6 @@
 package io.sluice.datanode.query.operator;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.thread.Cancellation;
 import io.sluice.common.time.TimeBase;
@@ -13,7 +14,6 @@ import java.math.BigInteger;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.apache.tsfile.read.common.block.TsBlock;
-import org.apache.tsfile.read.common.block.TsBlockBuilder;
 
 /**
  * GROUP BY time: a row for each window, also for one without rows. Windows may overlap. Rows are
@@ -35,9 +35,11 @@ public final class RowsByTime extends RowsOver {
   private final boolean endsIncluded;
   private final Borders borders;
   private final Deque<Pane> panes = new ArrayDeque<>();
+  private final Reservation accumulators = memory.part();
   private TsBlock block;
   private int row;
   private boolean ended;
+  private int groupsMax;
 
   /** The rows from one border to before the next. */
   private record Pane(long firstMs, Accumulator[] group) {}
@@ -125,14 +127,14 @@ public final class RowsByTime extends RowsOver {
       return null;
     }
     Cancellation.check();
-    TsBlockBuilder answer = groups.answer(BLOCK_ROWS);
-    while (windows.hasNext() && answer.getPositionCount() < BLOCK_ROWS) {
+    AggregatedRows answer = groups.answer(windows.remaining(BLOCK_ROWS), memory);
+    while (windows.hasNext() && !answer.isFull()) {
       TimeWindow window = windows.next();
       readTo(window.lastMs());
       while (!panes.isEmpty() && panes.peek().firstMs() < window.firstMs()) {
         Groups.discard(panes.remove().group());
       }
-      Accumulator[] group = groups.open();
+      Accumulator[] group = openGroup();
       for (Pane pane : panes) {
         for (int i = 0; i < group.length && pane.firstMs() <= window.lastMs(); i++) {
           group[i].merge(pane.group()[i]);
@@ -145,11 +147,17 @@ public final class RowsByTime extends RowsOver {
     return answer.build();
   }
 
+  private Accumulator[] openGroup() throws StatusException {
+    groupsMax = Math.max(groupsMax, panes.size() + 1);
+    accumulators.resize(groups.heapBytes(groupsMax));
+    return groups.open();
+  }
+
   /** Aggregates all rows up to {@code lastMs}, the last moment before a border, into panes. */
   private void readTo(long lastMs) throws StatusException {
     while (look() && block.getTimeByIndex(row) <= lastMs) {
       borders.moveTo(block.getTimeByIndex(row));
-      Accumulator[] group = groups.open();
+      Accumulator[] group = openGroup();
       while (look() && borders.before(block.getTimeByIndex(row))) {
         int from = row;
         while (row < block.getPositionCount() && borders.before(block.getTimeByIndex(row))) {

@@ -1,7 +1,7 @@
 package io.sluice.datanode.query.operator;
 
 import io.sluice.common.status.StatusException;
-import io.sluice.storage.read.QueryMemory;
+import io.sluice.storage.read.BlockSizes;
 import io.sluice.storage.read.RowBlocks;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -9,17 +9,12 @@ import org.apache.tsfile.read.common.block.TsBlock;
 
 /** Reads all rows before it returns the first, so that nothing written after that is among them. */
 public final class RowsReadFirst extends RowsOver {
-  private final QueryMemory.Kept memory;
 
   /** Null until they are read. */
   private Deque<TsBlock> blocks;
 
-  /**
-   * @param memory for the rows; closed with them
-   */
-  public RowsReadFirst(RowBlocks rows, QueryMemory.Kept memory) {
+  public RowsReadFirst(RowBlocks rows) {
     super(rows);
-    this.memory = memory;
   }
 
   @Override
@@ -27,16 +22,10 @@ public final class RowsReadFirst extends RowsOver {
     if (blocks == null) {
       blocks = new ArrayDeque<>();
       for (TsBlock block = rows.next(); block != null; block = rows.next()) {
-        memory.add(block.getRetainedSizeInBytes());
+        memory.add(BlockSizes.of(block));
         blocks.add(block);
       }
     }
     return blocks.poll();
-  }
-
-  @Override
-  public void close() {
-    memory.close();
-    super.close();
   }
 }

@@ -3,7 +3,7 @@ package io.sluice.datanode.query.operator;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.query.expression.Builders;
 import io.sluice.datanode.query.expression.Order;
-import io.sluice.storage.read.QueryMemory;
+import io.sluice.storage.read.BlockSizes;
 import io.sluice.storage.read.RowBlocks;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,12 +22,16 @@ public final class SortedRows extends RowsOver {
   private static final int BLOCK_ROWS = 1_000;
 
   /** Heap for a row besides its block. */
-  private static final int ROW_BYTES = 24;
+  private static final int ROW_BYTES = 32;
+
+  /** Wide rows and long texts are reduced to the wanted ones when they take this much more. */
+  private static final int SUPERFLUOUS_BYTES = 4 << 20;
 
   private final List<TSDataType> types;
   private final Comparator<Row> order;
   private final long wanted;
-  private final QueryMemory.Kept memory;
+
+  private long keptBytes;
   private List<Row> sorted;
   private int next;
 
@@ -36,20 +40,13 @@ public final class SortedRows extends RowsOver {
   /**
    * @param types of the rows' columns
    * @param wanted rows that are read at most, 0 for all
-   * @param memory for the rows; closed with them
    */
-  public SortedRows(
-      RowBlocks rows,
-      List<TSDataType> types,
-      List<SortColumn> keys,
-      long wanted,
-      QueryMemory.Kept memory) {
+  public SortedRows(RowBlocks rows, List<TSDataType> types, List<SortColumn> keys, long wanted) {
     super(rows);
     this.types = types;
     this.order =
         keys.stream().map(this::comparator).reduce(Comparator::thenComparing).orElseThrow();
     this.wanted = wanted;
-    this.memory = memory;
   }
 
   private Comparator<Row> comparator(SortColumn key) {
@@ -81,7 +78,8 @@ public final class SortedRows extends RowsOver {
     if (next == sorted.size()) {
       return null;
     }
-    int end = Math.min(sorted.size(), next + BLOCK_ROWS);
+    int end = Math.min(sorted.size(), next + BlockSizes.rowsFitting(types.size(), BLOCK_ROWS));
+    memory.resize(keptBytes + BlockSizes.of(end - next, types.size()));
     TsBlock block = copy(sorted.subList(next, end));
     next = end;
     return block;
@@ -94,6 +92,7 @@ public final class SortedRows extends RowsOver {
     // Twice as many rows as wanted are collected before superfluous ones are removed.
     long most =
         wanted == 0 || wanted > Integer.MAX_VALUE / 4 ? Long.MAX_VALUE : 2 * wanted + BLOCK_ROWS;
+    long bestBytes = 0;
     for (TsBlock block = rows.next(); block != null; block = rows.next()) {
       int before = kept.size();
       for (int i = 0; i < block.getPositionCount(); i++) {
@@ -103,11 +102,15 @@ public final class SortedRows extends RowsOver {
         }
       }
       if (kept.size() > before) {
-        memory.add(bytes(block));
+        keptBytes += bytes(block);
+        memory.resize(keptBytes);
         held += block.getPositionCount();
       }
-      if (held > most) {
+      boolean large =
+          wanted > 0 && kept.size() >= wanted && keptBytes > 2 * bestBytes + SUPERFLUOUS_BYTES;
+      if (held > most || large) {
         kept = best(kept);
+        bestBytes = keptBytes;
         held = kept.size();
         last = kept.get(kept.size() - 1);
       }
@@ -118,19 +121,22 @@ public final class SortedRows extends RowsOver {
   private List<Row> best(List<Row> rows) throws StatusException {
     rows.sort(order);
     List<Row> kept = new ArrayList<>();
-    memory.clear();
+    // The copies share their texts with the rows.
+    memory.resize(keptBytes + BlockSizes.of(wanted, types.size()));
+    keptBytes = 0;
     for (int from = 0; from < wanted; from += BLOCK_ROWS) {
       TsBlock block = copy(rows.subList(from, (int) Math.min(wanted, from + BLOCK_ROWS)));
-      memory.add(bytes(block));
+      keptBytes += bytes(block);
       for (int row = 0; row < block.getPositionCount(); row++) {
         kept.add(new Row(block, row));
       }
     }
+    memory.resize(keptBytes);
     return kept;
   }
 
   private static long bytes(TsBlock block) {
-    return block.getRetainedSizeInBytes() + (long) ROW_BYTES * block.getPositionCount();
+    return BlockSizes.of(block) + (long) ROW_BYTES * block.getPositionCount();
   }
 
   private TsBlock copy(List<Row> rows) {
@@ -154,7 +160,7 @@ public final class SortedRows extends RowsOver {
   public void close() {
     sorted = List.of();
     next = 0;
-    memory.close();
+
     super.close();
   }
 }

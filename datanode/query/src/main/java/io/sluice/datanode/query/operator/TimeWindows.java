@@ -50,8 +50,7 @@ public final class TimeWindows implements Iterator<TimeWindow> {
    * @throws StatusException when there are too many of them
    */
   static void check(GroupBy.Windows windows, TimePrecision precision) throws StatusException {
-    double stepMs =
-        (double) windows.step().months() * precision.ticks(MONTH_MIN) + windows.step().ticks();
+    double stepMs = stepMin(windows, precision);
     double lengthMs =
         (double) windows.length().months() * precision.ticks(MONTH_MAX) + windows.length().ticks();
     double spanMs = (double) windows.times().last() - windows.times().first();
@@ -126,6 +125,17 @@ public final class TimeWindows implements Iterator<TimeWindow> {
     boolean lastDay = from.getDayOfMonth() == from.toLocalDate().lengthOfMonth();
     ZonedDateTime to = from.plusMonths(months);
     return timeBase.timestamp(lastDay ? to.with(TemporalAdjusters.lastDayOfMonth()) : to);
+  }
+
+  /** Estimates the number of windows that follow, from 1 up to a limit. Some must follow. */
+  int remaining(int limit) {
+    double step = stepMin(windows, timeBase.precision());
+    double span = (double) windows.times().last() - (double) next.firstMs();
+    return (int) Math.min(limit, span / step + 1);
+  }
+
+  private static double stepMin(GroupBy.Windows windows, TimePrecision precision) {
+    return (double) windows.step().months() * precision.ticks(MONTH_MIN) + windows.step().ticks();
   }
 
   @Override

@@ -4,14 +4,14 @@ import io.sluice.common.status.StatusException;
 import io.sluice.datanode.query.expression.ColumnExpression;
 import io.sluice.datanode.query.series.NewPoints;
 import io.sluice.datanode.query.series.RowTransform;
+import io.sluice.storage.read.BlockSizes;
 import io.sluice.storage.read.RowBlocks;
 import java.util.List;
-import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.read.common.block.TsBlock;
 
 /** The points that a function makes of a series, as rows of one column. */
 public final class TransformedRows extends RowsOver {
-  private final List<ColumnExpression> series;
+  private final Evaluation series;
   private final RowTransform transform;
   private final NewPoints made;
   private boolean ended;
@@ -23,7 +23,7 @@ public final class TransformedRows extends RowsOver {
    */
   public TransformedRows(RowBlocks rows, List<ColumnExpression> series, RowTransform transform) {
     super(rows);
-    this.series = series;
+    this.series = new Evaluation(series, memory);
     this.transform = transform;
     this.made = new NewPoints(transform.type());
   }
@@ -36,18 +36,13 @@ public final class TransformedRows extends RowsOver {
         ended = true;
         transform.end(made);
       } else {
-        take(block);
+        transform.takeAll(block.getTimeColumn(), series.of(block), block.getPositionCount(), made);
+        memory.resize(transform.heapBytes());
       }
     }
-    return made.isEmpty() ? null : made.take();
-  }
-
-  private void take(TsBlock block) throws StatusException {
-    Column[] values = new Column[series.size()];
-    for (int i = 0; i < values.length; i++) {
-      values[i] = series.get(i).evaluate(block);
-    }
-    transform.takeAll(block.getTimeColumn(), values, block.getPositionCount(), made);
+    TsBlock points = made.isEmpty() ? null : made.take();
+    memory.resize((ended ? 0 : transform.heapBytes()) + BlockSizes.of(points));
+    return points;
   }
 
   @Override

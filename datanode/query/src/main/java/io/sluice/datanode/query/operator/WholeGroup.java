@@ -1,14 +1,13 @@
 package io.sluice.datanode.query.operator;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.aggregate.Accumulator;
-import io.sluice.datanode.query.expression.Builders;
 import io.sluice.storage.read.RowBlocks;
 import java.util.List;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
-import org.apache.tsfile.read.common.block.TsBlockBuilder;
 
 /**
  * Aggregates over all rows: one row. The series are read in parts, one after another, since
@@ -18,6 +17,7 @@ public final class WholeGroup implements RowBlocks {
   private final List<TSDataType> types;
   private final TimeRange times;
   private final List<Part> parts;
+  private final Reservation memory = Reservation.open();
   private boolean ended;
 
   /** Some of the series. */
@@ -59,27 +59,31 @@ public final class WholeGroup implements RowBlocks {
           all[target] = some[i];
         } else {
           all[target].join(some[i]);
+          some[i].discard();
         }
       }
     }
-    TsBlockBuilder row = Builders.block(1, types);
-    row.getTimeColumnBuilder().writeLong(0);
+    var row = new AggregatedRows(types, 1, memory);
+    row.addRow(0);
     for (int i = 0; i < all.length; i++) {
-      all[i].write(row.getColumnBuilder(i));
+      row.write(i, all[i]);
+      all[i].discard();
     }
-    row.declarePosition();
     return row.build();
   }
 
   /** One for each of the part's columns. */
   private Accumulator[] read(Input input) throws StatusException {
-    Accumulator[] group = input.groups().open();
+    Accumulator[] group;
     try (RowBlocks rows = input.rows()) {
+      memory.add(input.groups().heapBytes(1));
+      group = input.groups().open();
       for (TsBlock block = rows.next(); block != null; block = rows.next()) {
         input.groups().take(block);
         input.groups().add(group, 0, block.getPositionCount());
       }
     }
+    input.groups().releaseBlock();
     Groups.bound(group, times, false);
     return input.groups().joined(group);
   }
@@ -87,5 +91,6 @@ public final class WholeGroup implements RowBlocks {
   @Override
   public void close() {
     // Parts are only open while they are read.
+    memory.close();
   }
 }

@@ -1,11 +1,11 @@
 package io.sluice.datanode.query.operator;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.thread.Cancellation;
 import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.aggregate.Accumulator;
-import io.sluice.datanode.query.expression.Builders;
 import io.sluice.sql.statement.GroupBy;
 import io.sluice.storage.read.RowBlocks;
 import java.util.ArrayDeque;
@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.stream.LongStream;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
-import org.apache.tsfile.read.common.block.TsBlockBuilder;
 
 /**
  * The results of some consecutive windows, to which several sources contribute one after another.
@@ -38,11 +37,14 @@ public final class WindowBatch {
   private final long[] borders;
 
   private final List<Integer> sources;
-  private final TsBlockBuilder answer;
+  private final List<TSDataType> types;
   private final int firstResult;
 
   /** By column and window, the results that still lack a source. */
   private final Map<Integer, Partial[]> partials = new HashMap<>();
+
+  /** Null until the first result is complete. */
+  private AggregatedRows answer;
 
   private record Partial(Accumulator accumulator, int sources) {}
 
@@ -59,9 +61,8 @@ public final class WindowBatch {
             .sorted()
             .distinct()
             .toArray();
-    List<TSDataType> types = new ArrayList<>(Collections.nCopies(firstResult, TSDataType.INT64));
+    this.types = new ArrayList<>(Collections.nCopies(firstResult, TSDataType.INT64));
     types.addAll(columns.types());
-    this.answer = Builders.block(windows.size(), types);
   }
 
   /** Returns the only batch of a query without GROUP BY. */
@@ -109,9 +110,19 @@ public final class WindowBatch {
     return new Source(groups, targets);
   }
 
+  private AggregatedRows answer() throws StatusException {
+    if (answer == null) {
+      answer = new AggregatedRows(types, windows.size(), Reservation.open());
+    }
+    return answer;
+  }
+
   private void complete(int target, int window, Accumulator result) throws StatusException {
     Accumulator joined = result;
     if (sources.get(target) > 1) {
+      if (!partials.containsKey(target)) {
+        Reservation.current().add((long) windows.size() * Groups.ACCUMULATOR_BYTES);
+      }
       Partial[] all = partials.computeIfAbsent(target, first -> new Partial[windows.size()]);
       int received = 1;
       if (all[window] != null) {
@@ -125,20 +136,19 @@ public final class WindowBatch {
         return;
       }
     }
-    joined.write(answer.getColumnBuilder(firstResult + target));
+    answer().write(firstResult + target, joined);
     joined.discard();
   }
 
   /** Returns a row for each window. All sources must be finished. */
-  public TsBlock rows() {
+  public TsBlock rows() throws StatusException {
     for (TimeWindow window : windows) {
-      answer.getTimeColumnBuilder().writeLong(window.labelMs());
+      answer().addRow(window.labelMs());
       if (firstResult > 0) {
-        answer.getColumnBuilder(0).writeLong(window.lastMs());
+        answer().write(0, window.lastMs());
       }
-      answer.declarePosition();
     }
-    return answer.build();
+    return answer().build();
   }
 
   /** The rows between two borders. */
@@ -150,6 +160,7 @@ public final class WindowBatch {
     private final Groups groups;
     private final List<Integer> targets;
     private final Deque<Pane> panes = new ArrayDeque<>();
+    private final Reservation accumulators = Reservation.open();
 
     /** The first window that is not complete. */
     private int window;
@@ -177,6 +188,7 @@ public final class WindowBatch {
         }
         groups.add(pane.group(), from, to);
       }
+      groups.releaseBlock();
     }
 
     private Pane paneAt(long time) throws StatusException {
@@ -184,6 +196,7 @@ public final class WindowBatch {
         while (windows.get(window).lastMs() < time) {
           completeWindow();
         }
+        accumulators.resize(groups.heapBytes(panes.size() + 1));
         panes.add(new Pane(lastBeforeBorder(time), groups.open()));
       }
       return panes.peekLast();
@@ -210,6 +223,8 @@ public final class WindowBatch {
         completeWindow();
       }
       panes.forEach(pane -> Groups.discard(pane.group()));
+      panes.clear();
+      accumulators.close();
     }
   }
 }

@@ -30,6 +30,9 @@ final class AggregatePlan implements RowSource {
   /** Aggregates that are computed in one scan, few enough to keep a reader for each series. */
   private static final int TOGETHER = 64;
 
+/** Aggregates without GROUP BY whose summaries are in memory together. */
+private static final int SUMMARIZED_TOGETHER = 25_000;
+
   private final RowsWanted wanted;
   private final Scans scans;
 
@@ -87,7 +90,7 @@ final class AggregatePlan implements RowSource {
     if (builtIn == null) {
       return wanted.context().functions().exists(call.name())
           ? scans.userCalls().aggregation(call, types)
-          : Percentile.of(types, attributes, /* held= */ false, scans.userCalls().memory());
+          : Percentile.of(types, attributes, /* held= */ false);
     }
     if (!builtIn.coversTime()) {
       return builtIn.of(types, attributes);
@@ -191,8 +194,10 @@ final class AggregatePlan implements RowSource {
     SummaryPlan lasts = new SummaryPlan(scans);
     SummaryPlan summaries = new SummaryPlan(scans);
 
-    for (Input input : inputs) {
-      Boolean last = decidedByLast(input);
+    List<SummaryPlan> plans = new ArrayList<>(List.of(firsts, lasts, summaries));
+for (Input input : inputs) {
+if (summaries.size() == SUMMARIZED_TOGETHER) { summaries = new SummaryPlan(scans); plans.add(summaries); }
+Boolean last = decidedByLast(input);
       // In scans of their own, since regions find the first or last point without reading the
       // others.
       SummaryPlan plan = last == null ? summaries : last ? lasts : firsts;
@@ -205,8 +210,7 @@ final class AggregatePlan implements RowSource {
         others.add(input);
       }
     }
-    for (SummaryPlan plan : List.of(firsts, lasts, summaries)) {
-      if (!plan.isEmpty()) {
+    for (SummaryPlan plan : plans) { if (plan.size() > 0) {
         parts.add(
             () ->
                 new WholeGroup.Input(

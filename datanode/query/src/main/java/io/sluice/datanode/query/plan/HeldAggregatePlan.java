@@ -1,5 +1,6 @@
 package io.sluice.datanode.query.plan;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.aggregate.Aggregation;
@@ -72,8 +73,7 @@ final class HeldAggregatePlan implements RowSource {
       return null;
     }
     HeldAggregate aggregate =
-        HeldAggregate.of(
-            types, Constants.attributes(call, wanted.timeBase()), scans.userCalls().memory());
+        HeldAggregate.of(types, Constants.attributes(call, wanted.timeBase()));
     var key =
         new HeldTerm.Key(
             call.arguments(), wanted.holding().conditions().of(call), aggregate.counter());
@@ -151,6 +151,7 @@ final class HeldAggregatePlan implements RowSource {
 
   /** Computes one batch of windows for each block. Nothing is open between two blocks. */
   private final class Batches implements RowBlocks {
+    private final Reservation memory = Reservation.open();
     private final Iterator<WindowBatch> batches;
 
     /** Null if the windows are too irregular for statistics. */
@@ -163,10 +164,10 @@ final class HeldAggregatePlan implements RowSource {
 
     @Override
     public TsBlock next() throws StatusException {
-      if (!batches.hasNext()) {
-        return null;
-      }
-      WindowBatch batch = batches.next();
+      return batches.hasNext() ? memory.replace(() -> rowsOf(batches.next())) : null;
+    }
+
+    private TsBlock rowsOf(WindowBatch batch) throws StatusException {
       TimeRange times = batch.times().intersect(wanted.times());
       List<HeldTerm> all = List.copyOf(terms.values());
       for (int from = 0; from < all.size(); from += TOGETHER) {
@@ -202,6 +203,8 @@ final class HeldAggregatePlan implements RowSource {
     }
 
     @Override
-    public void close() {}
+    public void close() {
+      memory.close();
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.sluice.datanode.query.plan;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.expression.Builders;
@@ -14,6 +15,7 @@ import io.sluice.datanode.query.held.HeldRows;
 import io.sluice.datanode.query.operator.FilteredRows;
 import io.sluice.sql.expression.Comparison;
 import io.sluice.sql.expression.Expression;
+import io.sluice.storage.read.BlockSizes;
 import io.sluice.storage.read.RowBlocks;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -80,28 +82,36 @@ final class HeldRowSource implements RowSource {
   /** Computes slices of the range from the last to the first, each in ascending order. */
   private final class Reversed implements RowBlocks {
     private final Deque<TsBlock> slice = new ArrayDeque<>();
+    private final Reservation memory = Reservation.open();
     private TimeRange left = times;
 
     @Override
     public TsBlock next() throws StatusException {
       while (slice.isEmpty() && !left.empty()) {
-        TimeRange last = scan.lastSliceOf(left);
-        left = left.intersect(TimeRange.before(last.first()));
-        try (RowBlocks rows = ascending(last)) {
-          for (TsBlock block = rows.next(); block != null; block = rows.next()) {
-            int count = block.getPositionCount();
-            slice.push(
-                Builders.rowsAt(
-                    block, IntStream.range(0, count).map(row -> count - 1 - row).toArray()));
-          }
-        }
+        memory.replace(this::readSlice);
       }
       return slice.poll();
+    }
+
+    private Void readSlice() throws StatusException {
+      TimeRange last = scan.lastSliceOf(left);
+      left = left.intersect(TimeRange.before(last.first()));
+      try (RowBlocks rows = ascending(last)) {
+        for (TsBlock block = rows.next(); block != null; block = rows.next()) {
+          int count = block.getPositionCount();
+          Reservation.current().add(BlockSizes.of(block));
+          slice.push(
+              Builders.rowsAt(
+                  block, IntStream.range(0, count).map(row -> count - 1 - row).toArray()));
+        }
+      }
+      return null;
     }
 
     @Override
     public void close() {
       slice.clear();
+      memory.close();
     }
   }
 }

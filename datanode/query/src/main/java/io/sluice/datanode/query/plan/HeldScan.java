@@ -10,7 +10,9 @@ import io.sluice.datanode.query.held.HeldRows;
 import io.sluice.datanode.query.held.HeldValue;
 import io.sluice.sql.expression.Expression;
 import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.read.BlockSizes;
 import io.sluice.storage.read.NoRows;
+import io.sluice.storage.read.ReadOptions;
 import io.sluice.storage.read.RowBlocks;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -134,9 +136,11 @@ final class HeldScan {
   TimeRange lastSliceOf(TimeRange times) throws StatusException {
     long left = 4L * HeldRows.rowsPerBlock(inputs.size());
     long first = times.first();
+    long bytes = 0;
     try (RowBlocks rows = plan.open(times, /* descending= */ true, left)) {
       for (TsBlock block = rows.next(); block != null; block = left > 0 ? rows.next() : null) {
-        left -= block.getPositionCount();
+        bytes += BlockSizes.of(block);
+        left = bytes > ReadOptions.DEFAULT.blockBytesMax() ? 0 : left - block.getPositionCount();
         first = block.getTimeByIndex(block.getPositionCount() - 1);
       }
     }

@@ -1,10 +1,12 @@
 package io.sluice.datanode.query.plan;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.aggregate.PointLookup;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.read.BlockSizes;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.read.series.Panes;
 import io.sluice.storage.read.series.Statistic;
@@ -31,8 +33,11 @@ final class LatestPoints {
       if (Statistic.LAST.known(one.type())) {
         places.put(one.key(), plan.place(one));
       } else if (!points.containsKey(one.key())) {
-        nearest(regions, one, times, /* latest= */ true)
-            .ifPresent(row -> points.put(one.key(), row));
+        Optional<PointLookup.Row> row = nearest(regions, one, times, /* latest= */ true);
+        if (row.isPresent()) {
+          Reservation.current().add(BlockSizes.ofText(row.get().value(), 0));
+          points.put(one.key(), row.get());
+        }
       }
     }
     if (places.isEmpty() || times.empty()) {

@@ -4,7 +4,6 @@ import io.sluice.common.time.TimeBase;
 import io.sluice.datanode.query.profile.Profile;
 import io.sluice.datanode.query.user.UserFunctions;
 import io.sluice.sql.statement.Hold;
-import io.sluice.storage.read.QueryMemory;
 
 /**
  * What all parts of one query share.
@@ -16,12 +15,7 @@ import io.sluice.storage.read.QueryMemory;
  * @param hold null unless the query has that clause
  */
 public record QueryContext(
-    TimeBase timeBase,
-    UserFunctions functions,
-    Profile profile,
-    boolean continuous,
-    Hold hold,
-    QueryMemory.Share memory) {
+    TimeBase timeBase, UserFunctions functions, Profile profile, boolean continuous, Hold hold) {
   public boolean held() {
     return hold != null;
   }

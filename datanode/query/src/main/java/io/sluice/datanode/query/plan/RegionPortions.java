@@ -1,7 +1,9 @@
 package io.sluice.datanode.query.plan;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.routing.RegionAccess;
+import io.sluice.storage.read.BlockSizes;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.read.ScanRequest;
 import java.util.ArrayDeque;
@@ -14,13 +16,18 @@ import org.apache.tsfile.read.common.block.TsBlock;
  */
 final class RegionPortions implements RowBlocks {
   private final RegionAccess region;
+
   private final long portionRows;
+  private final long portionBytes;
+  private final Reservation memory = Reservation.open();
   private final Deque<TsBlock> read = new ArrayDeque<>();
 
   /** The request for the remaining rows. */
   private ScanRequest left;
 
-  RegionPortions(RegionAccess region, ScanRequest wanted, long portionRows) {
+  /** Creates the rows. A portion ends with the block that exceeds {@code portionBytes}. */
+  RegionPortions(RegionAccess region, ScanRequest wanted, long portionRows, long portionBytes) {
+    this.portionBytes = portionBytes;
     this.region = region;
     this.left = wanted;
     this.portionRows = portionRows;
@@ -36,11 +43,18 @@ final class RegionPortions implements RowBlocks {
 
   private void readPortion() throws StatusException {
     long rowsLeft = portionRows;
+    long bytes = 0;
+    memory.resize(0);
     try (RowBlocks rows = region.scan(left.upTo(portionRows))) {
       for (TsBlock block = rows.next(); block != null; block = rows.next()) {
+        bytes += BlockSizes.of(block);
+        memory.resize(bytes);
         read.add(block);
         rowsLeft -= block.getPositionCount();
         left = left.behind(block);
+        if (bytes > portionBytes) {
+          return;
+        }
       }
     }
     if (rowsLeft > 0) {
@@ -51,5 +65,6 @@ final class RegionPortions implements RowBlocks {
   @Override
   public void close() {
     // Nothing is open between two portions.
+    memory.close();
   }
 }

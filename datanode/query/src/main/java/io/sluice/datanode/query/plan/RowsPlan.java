@@ -100,7 +100,9 @@ public final class RowsPlan {
    * @param limitRows how many will be asked for at most, 0 for all
    */
   public RowBlocks open(boolean descending, long limitRows) throws StatusException {
-    return scans.userCalls().closedWith(rows(descending, limitRows));
+    return scans
+        .userCalls()
+        .closedWith(scans.userCalls().memory().run(() -> rows(descending, limitRows)));
   }
 
   /** Releases a plan that was needed only for its types. */

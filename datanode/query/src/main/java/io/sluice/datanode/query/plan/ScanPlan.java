@@ -5,6 +5,7 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.read.BlockSizes;
 import io.sluice.storage.read.MergedRows;
 import io.sluice.storage.read.NoRows;
 import io.sluice.storage.read.ReadOptions;
@@ -35,7 +36,6 @@ public final class ScanPlan {
   /** With fewer series, a further thread does not pay off. */
   private static final int SUMMARIZED_TOGETHER_MIN = 8;
 
-  private static final int VALUE_BYTES = 9;
   private static final int PORTION_ROWS_MIN = 8;
   private static final ReadOptions ONE_ROW =
       new ReadOptions(1, ReadOptions.DEFAULT.blockBytesMax());
@@ -109,10 +109,13 @@ public final class ScanPlan {
   private RowBlocks portions(TimeRange times, boolean descending, long limitRows) {
     List<MergedRows.Input> inputs = new ArrayList<>();
     for (Part part : parts.values()) {
-      long rowBytes = Long.BYTES + (long) VALUE_BYTES * part.keys.size();
+      long rowBytes = BlockSizes.ofRow(part.keys.size());
       long rows = Math.max(PORTION_ROWS_MIN, AHEAD_BYTES_MAX / parts.size() / rowBytes);
       ScanRequest wanted = part.scan(times, descending, limitRows);
-      inputs.add(new MergedRows.Input(new RegionPortions(part.region, wanted, rows), part.targets));
+      inputs.add(
+          new MergedRows.Input(
+              new RegionPortions(part.region, wanted, rows, AHEAD_BYTES_MAX / parts.size()),
+              part.targets));
     }
     return merged(inputs, types, descending);
   }
@@ -136,7 +139,7 @@ public final class ScanPlan {
 
   private void read(List<MergedRows.Reader> readers) throws StatusException {
     if (parts.values().stream().anyMatch(Part::wide)) {
-      // Each region may use all the memory that a query has for points.
+      // Each region gathers several megabytes for its block.
       for (MergedRows.Reader reader : readers) {
         reader.read();
       }

@@ -1,5 +1,6 @@
 package io.sluice.datanode.query.plan;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
@@ -22,6 +23,9 @@ import org.apache.tsfile.enums.TSDataType;
 public final class SelectedSeries {
   /** Limit of a query's columns, each of which takes memory in every block. */
   static final int COLUMNS_MAX = 200_000;
+
+  /** The heap for a column or an input of one: its plan, its description and its requests. */
+  private static final int COLUMN_BYTES = 400;
 
   private final ClusterRegions regions;
   private final List<PathPattern> asked;
@@ -208,6 +212,11 @@ public final class SelectedSeries {
       requireColumns(found.size());
     }
     return found;
+  }
+
+  /** Reserves the memory to plan this many columns. */
+  public static void reserveColumns(long columns) throws StatusException {
+    Reservation.current().add(columns * COLUMN_BYTES);
   }
 
   public static void requireColumns(long columns) throws StatusException {

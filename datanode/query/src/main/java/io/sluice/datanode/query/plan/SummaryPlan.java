@@ -117,9 +117,7 @@ final class SummaryPlan {
         .compile(argument);
   }
 
-  boolean isEmpty() {
-    return inputs.isEmpty();
-  }
+  int size() { return inputs.size(); }
 
   /** For each column of the groups, the index of the answer's aggregate. */
   List<Integer> targets() {

@@ -1,5 +1,6 @@
 package io.sluice.datanode.query.plan;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.query.expression.ColumnExpression;
 import io.sluice.datanode.query.expression.Constant;
@@ -25,7 +26,10 @@ import org.apache.tsfile.enums.TSDataType;
  * series, and only after reading further, so each function reads its series by itself.
  */
 final class TransformedSeries implements RowSource {
-  private final Scans scans;
+  /** The heap for a function with its own scan, besides points. */
+private static final int FUNCTION_BYTES = 4 << 10;
+
+private final Scans scans;
   private final Scans.Scan scan;
   private final ExpressionCompiler compiler;
   private final Map<Expression, ColumnExpression> known = new HashMap<>();
@@ -95,7 +99,8 @@ final class TransformedSeries implements RowSource {
   }
 
   private ColumnExpression made(Expression.Call call) throws StatusException {
-    List<Expression> given = Constants.columns(call);
+    Reservation.current().add(FUNCTION_BYTES);
+List<Expression> given = Constants.columns(call);
     RowSource source = RowSource.of(given, scans);
     List<ColumnExpression> series = new ArrayList<>();
     for (Expression one : given) {

@@ -1,5 +1,6 @@
 package io.sluice.datanode.query.plan;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeBase;
@@ -16,7 +17,6 @@ import io.sluice.datanode.query.user.UserMapping;
 import io.sluice.datanode.query.user.UserTransform;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.expression.ExpressionText;
-import io.sluice.storage.read.QueryMemory;
 import io.sluice.storage.read.RowBlocks;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,20 +33,19 @@ import org.apache.tsfile.read.common.block.TsBlock;
  */
 public final class UserCalls {
   private final QueryContext context;
-  private final QueryMemory.Kept memory;
+  private final Reservation memory = Reservation.open();
   private final List<UserCall> started = new ArrayList<>();
 
   public UserCalls(QueryContext context) {
     this.context = context;
-    this.memory = context.memory().kept();
   }
 
   QueryContext context() {
     return context;
   }
 
-  /** Returns the memory for the state of built-in aggregates. */
-  QueryMemory.Kept memory() {
+  /** Returns the memory for the operators of the plan. */
+  Reservation memory() {
     return memory;
   }
 
@@ -79,8 +78,7 @@ public final class UserCalls {
   }
 
   RowTransform transform(Expression.Call call, List<TSDataType> types) throws StatusException {
-    return new UserTransform(
-        transformCall(call, types), timeBase().zone(), context.functions().windowRows());
+    return new UserTransform(transformCall(call, types), timeBase().zone());
   }
 
   Aggregation aggregation(Expression.Call call, List<TSDataType> types) throws StatusException {
@@ -127,12 +125,12 @@ public final class UserCalls {
     started.forEach(UserCall::destroy);
   }
 
-  /** Returns the same rows, whose closing destroys the functions. */
+  /** Returns the same rows, whose closing destroys the functions and releases all memory. */
   public RowBlocks closedWith(RowBlocks rows) {
     return new RowBlocks() {
       @Override
       public TsBlock next() throws StatusException {
-        return rows.next();
+        return memory.run(rows::next);
       }
 
       @Override

@@ -78,9 +78,9 @@ record Cast(ColumnExpression value, TSDataType type, TimeBase timeBase)
     return cast.build();
   }
 
-  private void write(Column column, int row, ColumnBuilder cast) {
+  private void write(Column column, int row, ColumnBuilder cast) throws StatusException {
     switch (type) {
-      case TEXT, STRING -> cast.writeBinary(new Binary(text(column, row), StandardCharsets.UTF_8));
+      case TEXT, STRING -> cast.writeBinary(Builders.text(text(column, row)));
       case BLOB -> cast.writeBinary(new Binary(bytes(column, row)));
       case DATE -> cast.writeInt(date(column, row));
       case TIMESTAMP -> cast.writeLong(timestamp(column, row));

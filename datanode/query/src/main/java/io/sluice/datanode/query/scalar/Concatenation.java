@@ -1,10 +1,12 @@
 package io.sluice.datanode.query.scalar;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.query.aggregate.Arguments;
 import io.sluice.datanode.query.aggregate.Attributes;
 import io.sluice.datanode.query.expression.Builders;
 import io.sluice.datanode.query.expression.ColumnExpression;
+import io.sluice.storage.read.BlockSizes;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +16,6 @@ import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.block.column.ColumnBuilder;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
-import org.apache.tsfile.utils.Binary;
 
 /**
  * {@code concat(s1, s2, 'target1'='a')}: joins the texts of a row, without missing ones, with the
@@ -47,20 +48,29 @@ record Concatenation(List<ColumnExpression> texts, String before, String behind)
     Column[] columns = ColumnExpression.evaluate(texts, rows);
     ColumnBuilder joined = Builders.column(rows.getPositionCount(), type());
     for (int row = 0; row < rows.getPositionCount(); row++) {
-      StringBuilder text = new StringBuilder(before);
-      boolean missing = true;
+      long length = 0;
       for (Column column : columns) {
-        if (!column.isNull(row)) {
-          text.append(column.getBinary(row).getStringValue(StandardCharsets.UTF_8));
-          missing = false;
-        }
+        length += BlockSizes.ofText(column, row);
       }
-      if (missing) {
+      if (length == 0) {
         joined.appendNull();
-      } else {
-        joined.writeBinary(new Binary(text.append(behind).toString(), StandardCharsets.UTF_8));
+        continue;
+      }
+      try (Reservation building = Reservation.open()) {
+        building.add(Builders.BUILDING_BYTES_PER_CHAR * length);
+        joined.writeBinary(Builders.text(join(columns, row)));
       }
     }
     return joined.build();
+  }
+
+  private String join(Column[] columns, int row) {
+    StringBuilder text = new StringBuilder(before);
+    for (Column column : columns) {
+      if (!column.isNull(row)) {
+        text.append(column.getBinary(row).getStringValue(StandardCharsets.UTF_8));
+      }
+    }
+    return text.append(behind).toString();
   }
 }

@@ -10,7 +10,6 @@ import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.block.column.ColumnBuilder;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
-import org.apache.tsfile.utils.Binary;
 
 /**
  * A function of a row's texts.
@@ -22,7 +21,7 @@ record TextFunction(TSDataType type, List<ColumnExpression> texts, Function func
   /** Returns a String, Boolean or Integer. */
   @FunctionalInterface
   interface Function {
-    Object of(String[] texts);
+    Object of(String[] texts) throws StatusException;
   }
 
   @Override
@@ -44,9 +43,9 @@ record TextFunction(TSDataType type, List<ColumnExpression> texts, Function func
     return results.build();
   }
 
-  private static void write(Object result, ColumnBuilder results) {
+  private static void write(Object result, ColumnBuilder results) throws StatusException {
     if (result instanceof String text) {
-      results.writeBinary(new Binary(text, StandardCharsets.UTF_8));
+      results.writeBinary(Builders.text(text));
     } else if (result instanceof Boolean truth) {
       results.writeBoolean(truth);
     } else {

@@ -1,8 +1,10 @@
 package io.sluice.datanode.query.scalar;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.query.aggregate.Arguments;
 import io.sluice.datanode.query.aggregate.Attributes;
+import io.sluice.datanode.query.expression.Builders;
 import io.sluice.datanode.query.expression.ColumnExpression;
 import java.util.List;
 import java.util.Locale;
@@ -103,7 +105,22 @@ final class TextFunctions {
       throws StatusException {
     String from = attributes.require("from", Attributes.SECOND);
     String to = attributes.require("to", THIRD);
-    return of(TSDataType.TEXT, 1, arguments, attributes, text -> text[0].replace(from, to));
+    return of(TSDataType.TEXT, 1, arguments, attributes, text -> replaced(text[0], from, to));
+  }
+
+  /** The result can be many times as long as the text, so it is reserved before it is built. */
+  private static String replaced(String text, String from, String to) throws StatusException {
+    long growth = 0;
+    int step = Math.max(1, from.length());
+    for (int at = text.indexOf(from);
+        at >= 0 && at < text.length();
+        at = text.indexOf(from, at + step)) {
+      growth += Math.max(0, to.length() - from.length());
+    }
+    try (Reservation building = Reservation.open()) {
+      building.add(Builders.BUILDING_BYTES_PER_CHAR * growth);
+      return text.replace(from, to);
+    }
   }
 
   /**

@@ -18,6 +18,9 @@ final class Buckets implements SeriesTransform {
   /** Limit of a bucket, which is kept in memory. */
   private static final double POINTS_MAX = 1_000_000;
 
+  /** The heap for a point in the bucket, and in the arrays that a sample makes of it. */
+  private static final int POINT_BYTES = 72;
+
   private final TSDataType type;
   private final int size;
   private final Sample sample;
@@ -73,7 +76,7 @@ final class Buckets implements SeriesTransform {
   }
 
   private void begin() {
-    bucket = Builders.block(Math.min(size, 1_000), List.of(type));
+    bucket = Builders.block(Math.min(size, NewPoints.INITIAL_ROWS), List.of(type));
   }
 
   @Override
@@ -97,5 +100,10 @@ final class Buckets implements SeriesTransform {
       sample.of(bucket.build(), made);
       begin();
     }
+  }
+
+  @Override
+  public long heapBytes() {
+    return (long) POINT_BYTES * bucket.getPositionCount();
   }
 }

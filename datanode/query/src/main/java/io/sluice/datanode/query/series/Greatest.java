@@ -3,6 +3,7 @@ package io.sluice.datanode.query.series;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.query.aggregate.Attributes;
 import io.sluice.datanode.query.expression.Order;
+import io.sluice.storage.read.BlockSizes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.apache.tsfile.enums.TSDataType;
  */
 final class Greatest implements SeriesTransform {
   private static final double COUNT_MAX = 1_000;
+  private static final int POINT_BYTES = 100;
 
   private final TSDataType type;
   private final int count;
@@ -86,5 +88,12 @@ final class Greatest implements SeriesTransform {
     List<Point> points = new ArrayList<>(kept);
     points.sort(Comparator.comparingLong(Point::timeMs));
     points.forEach(point -> made.add(point.timeMs(), point.value(), 0));
+  }
+
+  @Override
+  public long heapBytes() {
+    return kept.stream()
+        .mapToLong(point -> POINT_BYTES + BlockSizes.ofText(point.value(), 0))
+        .sum();
   }
 }

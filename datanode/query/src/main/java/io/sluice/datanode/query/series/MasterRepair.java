@@ -32,6 +32,9 @@ final class MasterRepair implements RowTransform {
   /** All candidates are compared with all rows of a window. */
   private static final int WINDOW_ROWS_MAX = 100;
 
+  /** The heap for a row besides its values, including its distances within a usual window. */
+  private static final int ROW_BYTES = 500;
+
   private final Attributes attributes;
   private final int width;
   private final int shown;
@@ -237,5 +240,10 @@ final class MasterRepair implements RowTransform {
         .filter(one -> before.stream().allMatch(other -> distance(one, other) <= distanceMax))
         .min(byDistance)
         .orElseGet(() -> candidates.stream().min(byDistance).orElseThrow());
+  }
+
+  @Override
+  public long heapBytes() {
+    return (long) (rows.size() + master.size()) * (ROW_BYTES + Double.BYTES * width);
   }
 }

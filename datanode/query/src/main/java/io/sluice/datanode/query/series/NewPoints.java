@@ -10,14 +10,15 @@ import org.apache.tsfile.read.common.block.TsBlockBuilder;
 
 /** Points that a function has made, as a block of one column. */
 public final class NewPoints {
-  private static final int BLOCK_ROWS = 1_000;
+  /** A query can have thousands of functions that make few points each. */
+static final int INITIAL_ROWS = 16;
 
   private final TSDataType type;
   private TsBlockBuilder points;
 
   public NewPoints(TSDataType type) {
     this.type = type;
-    this.points = Builders.block(BLOCK_ROWS, List.of(type));
+    this.points = Builders.block(INITIAL_ROWS, List.of(type));
   }
 
   /** Adds a point. The caller must write its value to the returned builder at once. */
@@ -43,7 +44,7 @@ public final class NewPoints {
   /** The points since the last call. */
   public TsBlock take() {
     TsBlock block = points.build();
-    points = Builders.block(BLOCK_ROWS, List.of(type));
+    points = Builders.block(INITIAL_ROWS, List.of(type));
     return block;
   }
 }

@@ -22,4 +22,9 @@ public record OfOneSeries(SeriesTransform transform) implements RowTransform {
   public void end(NewPoints made) throws StatusException {
     transform.end(made);
   }
+
+  @Override
+  public long heapBytes() {
+    return transform.heapBytes();
+  }
 }

@@ -24,6 +24,11 @@ public interface RowTransform extends AutoCloseable {
     }
   }
 
+  /** Returns the heap that it holds, or will need for the rows so far, if that can be large. */
+  default long heapBytes() {
+    return 0;
+  }
+
   /** There are no more rows. */
   default void end(NewPoints made) throws StatusException {}
 

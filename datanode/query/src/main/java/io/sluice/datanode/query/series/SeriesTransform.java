@@ -16,6 +16,11 @@ public interface SeriesTransform {
    */
   void take(long timeMs, Column values, int row, NewPoints made) throws StatusException;
 
+  /** Returns the heap that it holds, or will need for the points so far, if that can be large. */
+  default long heapBytes() {
+    return 0;
+  }
+
   /** There are no more points. */
   default void end(NewPoints made) throws StatusException {}
 }

@@ -9,8 +9,7 @@ import java.util.function.Supplier;
 import org.apache.iotdb.udf.api.UDAF;
 
 /** Finds user-defined functions: names in the catalog, classes in this node's jars. */
-public record CatalogFunctions(Supplier<Catalog> catalog, JarFolder jars, WindowRows windowRows)
-    implements UserFunctions {
+public record CatalogFunctions(Supplier<Catalog> catalog, JarFolder jars) implements UserFunctions {
   /** Classes by name in upper case. */
   public Map<String, String> all() {
     Catalog now = catalog.get();

@@ -21,12 +21,14 @@ abstract class RowWindows {
   private static final int DROPPED_MAX = 1_000;
 
   private final List<Type> types;
-  private final WindowRows room;
+
   private final Taker taker;
   private final List<UserRow> rows = new ArrayList<>();
 
   /** Number of leading {@link #rows} that no window needs any more. */
   private int dropped;
+
+  private long heapBytes;
 
   /** Receives the windows in order. */
   @FunctionalInterface
@@ -35,21 +37,20 @@ abstract class RowWindows {
     void take(UserWindow window) throws Exception;
   }
 
-  private RowWindows(List<Type> types, WindowRows room, Taker taker) {
+  private RowWindows(List<Type> types, Taker taker) {
     this.types = types;
-    this.room = room;
+
     this.taker = taker;
   }
 
-  static RowWindows of(AccessStrategy asked, List<Type> types, WindowRows room, Taker taker) {
+  static RowWindows of(AccessStrategy asked, List<Type> types, Taker taker) {
     if (asked instanceof SlidingSizeWindowAccessStrategy size) {
-      return new BySize(size, types, room, taker);
+      return new BySize(size, types, taker);
     } else if (asked instanceof SlidingTimeWindowAccessStrategy time) {
-      return new ByTime(time, types, room, taker);
+      return new ByTime(time, types, taker);
     } else if (asked instanceof SessionTimeWindowAccessStrategy session) {
       return new ByNeighbours(
           types,
-          room,
           taker,
           session.getDisplayWindowBegin(),
           session.getDisplayWindowEnd(),
@@ -58,7 +59,6 @@ abstract class RowWindows {
     StateWindowAccessStrategy state = (StateWindowAccessStrategy) asked;
     return new ByNeighbours(
         types,
-        room,
         taker,
         state.getDisplayWindowBegin(),
         state.getDisplayWindowEnd(),
@@ -82,13 +82,13 @@ abstract class RowWindows {
     if (size() == ROWS_MAX) {
       throw new IllegalStateException("a window has more than " + ROWS_MAX + " rows");
     }
-    room.keep();
+    heapBytes += row.heapBytes();
     rows.add(row);
   }
 
-  /** Releases the remaining rows. */
-  final void close() {
-    drop(size());
+  /** Returns the heap of the rows that are kept. */
+  final long heapBytes() {
+    return heapBytes;
   }
 
   final int size() {
@@ -100,7 +100,9 @@ abstract class RowWindows {
   }
 
   final void drop(int count) {
-    room.drop(count);
+    for (int i = dropped; i < dropped + count; i++) {
+      heapBytes -= rows.set(i, null).heapBytes();
+    }
     dropped += count;
     if (dropped > DROPPED_MAX && dropped > rows.size() / 2 || dropped == rows.size()) {
       rows.subList(0, dropped).clear();
@@ -125,8 +127,8 @@ abstract class RowWindows {
     private long seen;
     private long next;
 
-    BySize(SlidingSizeWindowAccessStrategy asked, List<Type> types, WindowRows room, Taker taker) {
-      super(types, room, taker);
+    BySize(SlidingSizeWindowAccessStrategy asked, List<Type> types, Taker taker) {
+      super(types, taker);
       this.length = asked.getWindowSize();
       this.step = asked.getSlidingStep();
     }
@@ -163,8 +165,8 @@ abstract class RowWindows {
     private long start;
     private int empty;
 
-    ByTime(SlidingTimeWindowAccessStrategy asked, List<Type> types, WindowRows room, Taker taker) {
-      super(types, room, taker);
+    ByTime(SlidingTimeWindowAccessStrategy asked, List<Type> types, Taker taker) {
+      super(types, taker);
       this.length = asked.getTimeInterval();
       this.step = asked.getSlidingStep();
       this.start = asked.getDisplayWindowBegin();
@@ -224,14 +226,9 @@ abstract class RowWindows {
       boolean holds(UserRow first, UserRow last, UserRow row);
     }
 
-    ByNeighbours(
-        List<Type> types,
-        WindowRows room,
-        Taker taker,
-        long start,
-        long stop,
-        Belonging belonging) {
-      super(types, room, taker);
+    ByNeighbours(List<Type> types, Taker taker, long start, long stop, Belonging belonging) {
+
+      super(types, taker);
       this.start = start;
       this.stop = stop;
       this.belonging = belonging;

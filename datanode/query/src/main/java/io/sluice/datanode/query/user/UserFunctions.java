@@ -29,7 +29,4 @@ public interface UserFunctions {
 
   /** Returns whether a function of this name is registered, even if its class is missing. */
   boolean exists(String name);
-
-  /** The limit for rows in windows of all queries. */
-  WindowRows windowRows();
 }

@@ -12,6 +12,9 @@ import org.apache.tsfile.block.column.Column;
  * @param values as the types' classes; null for none
  */
 record UserRow(long time, List<Type> types, Object[] values) implements Row {
+  private static final int ROW_BYTES = 64;
+  private static final int VALUE_BYTES = 32;
+
   static UserRow of(long timeMs, List<Type> types, Column[] columns, int row) {
     Object[] values = new Object[columns.length];
     for (int i = 0; i < values.length; i++) {
@@ -30,6 +33,14 @@ record UserRow(long time, List<Type> types, Object[] values) implements Row {
       case TEXT, STRING, BLOB -> new Binary(column.getBinary(row).getValues());
       case OBJECT -> throw new IllegalArgumentException("no series has the type OBJECT");
     };
+  }
+
+  long heapBytes() {
+    long bytes = ROW_BYTES;
+    for (Object value : values) {
+      bytes += VALUE_BYTES + (value instanceof Binary text ? text.getLength() : 0);
+    }
+    return bytes;
   }
 
   boolean empty() {

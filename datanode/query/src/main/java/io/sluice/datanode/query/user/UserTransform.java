@@ -34,10 +34,9 @@ public final class UserTransform implements RowTransform {
   /**
    * Starts the function.
    *
-   * @param room for windows
    * @throws StatusException when the function does not take its arguments
    */
-  public UserTransform(UserCall call, ZoneId zone, WindowRows room) throws StatusException {
+  public UserTransform(UserCall call, ZoneId zone) throws StatusException {
     UDTFConfigurations configured = call.startTransform(zone);
     AccessStrategy access = configured.getAccessStrategy();
     boolean byRows = access.getAccessStrategyType() == AccessStrategyType.ROW_BY_ROW;
@@ -50,8 +49,7 @@ public final class UserTransform implements RowTransform {
     this.windows =
         byRows || mapping != null
             ? null
-            : RowWindows.of(
-                access, call.types(), room, window -> function.transform(window, points));
+            : RowWindows.of(access, call.types(), window -> function.transform(window, points));
   }
 
   @Override
@@ -124,10 +122,12 @@ public final class UserTransform implements RowTransform {
   }
 
   @Override
+  public long heapBytes() {
+    return windows == null ? 0 : windows.heapBytes();
+  }
+
+  @Override
   public void close() {
-    if (windows != null) {
-      windows.close();
-    }
     call.destroy();
   }
 }

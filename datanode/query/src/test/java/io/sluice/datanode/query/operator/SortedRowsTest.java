@@ -25,7 +25,9 @@ class SortedRowsTest {
     return blocks(blocks, time -> time);
   }
 
-  private static RowBlocks blocks(int blocks, LongUnaryOperator valueAt) {
+  private RowBlocks sorted(RowBlocks rows, long wanted) throws StatusException { return memory.share().run(() -> new SortedRows(rows, TYPES, DOWN, wanted)); }
+
+private static RowBlocks blocks(int blocks, LongUnaryOperator valueAt) {
     return new RowBlocks() {
       private int next;
 
@@ -52,7 +54,7 @@ class SortedRowsTest {
   @Test
   void withALimitOnlyTheRowsWantedAreKept() throws Exception {
     List<Long> first = new ArrayList<>();
-    try (RowBlocks sorted = new SortedRows(rising(2_000), TYPES, DOWN, 3, memory.share().kept())) {
+    try (RowBlocks sorted = sorted(rising(2_000), 3)) {
       TsBlock block = sorted.next();
       for (int row = 0; row < 3; row++) {
         first.add(block.getColumn(0).getLong(row));
@@ -66,18 +68,18 @@ class SortedRowsTest {
   @Test
   void blocksWithOneRowThatIsWantedAreNotKept() throws Exception {
     RowBlocks rows = blocks(2_000, time -> time % 1_000 == 0 ? time : 0);
-    try (RowBlocks sorted = new SortedRows(rows, TYPES, DOWN, 3, memory.share().kept())) {
+    try (RowBlocks sorted = sorted(rows, 3)) {
       assertThat(sorted.next().getColumn(0).getLong(2)).isEqualTo(1_997_000L);
       assertThat(memory.usedBytes()).isPositive().isLessThan(1 << 20);
     }
   }
 
   @Test
-  void moreRowsThanThereIsMemoryForAreRefused() {
-    try (RowBlocks sorted = new SortedRows(rising(2_000), TYPES, DOWN, 0, memory.share().kept())) {
+  void moreRowsThanThereIsMemoryForAreRefused() throws Exception {
+    try (RowBlocks sorted = sorted(rising(2_000), 0)) {
       assertThatThrownBy(sorted::next)
           .isInstanceOf(StatusException.class)
-          .hasMessageContaining("select fewer rows, or give a LIMIT");
+          .hasMessageContaining("SLIMIT or LIMIT");
     }
     assertThat(memory.usedBytes()).isZero();
   }
