@@ -57,9 +57,11 @@ public final class Reservation implements AutoCloseable {
   }
 
   /** Returns the reservation for work that must not wait or fail because of queries. */
-public static Reservation uncounted() { return UNCOUNTED; }
+  public static Reservation uncounted() {
+    return UNCOUNTED;
+  }
 
-/** Returns the reservation that is bound to this thread. Whoever bound it closes it. */
+  /** Returns the reservation that is bound to this thread. Whoever bound it closes it. */
   public static Reservation current() {
     return BOUND.get();
   }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.it.Sql;
 import io.sluice.it.TestClusters;
 import io.sluice.tools.local.LocalNode;
-import org.apache.iotdb.rpc.StatementExecutionException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -37,15 +36,28 @@ class QueryCrowdIT {
 
   @BeforeAll
   static void start() throws Exception {
-    node = CLUSTERS.withEnvironment("small", Map.of(), Map.of("SLUICE_HEAP", "192m")).addStandalone();
+    node =
+        CLUSTERS.withEnvironment("small", Map.of(), Map.of("SLUICE_HEAP", "192m")).addStandalone();
     node.start();
     try (Sql sql = Sql.at(node)) {
       for (int i = 0; i < IMAGES; i++) {
-        sql.session().insertRecord("root.plant.camera", i, List.of("image"), List.of(TSDataType.TEXT), List.<Object>of(i + "x".repeat(200_000)));
+        sql.session()
+            .insertRecord(
+                "root.plant.camera",
+                i,
+                List.of("image"),
+                List.of(TSDataType.TEXT),
+                List.<Object>of(i + "x".repeat(200_000)));
       }
       List<String> names = IntStream.range(0, 100).mapToObj(i -> "s" + i).toList();
       for (int device = 0; device < 40; device++) {
-        sql.session().insertRecord("root.fleet.d" + device, 0, names, Collections.nCopies(names.size(), TSDataType.DOUBLE), Collections.<Object>nCopies(names.size(), 1.5));
+        sql.session()
+            .insertRecord(
+                "root.fleet.d" + device,
+                0,
+                names,
+                Collections.nCopies(names.size(), TSDataType.DOUBLE),
+                Collections.<Object>nCopies(names.size(), 1.5));
       }
       sql.run("FLUSH");
     }
@@ -62,20 +74,26 @@ class QueryCrowdIT {
   }
 
   @ParameterizedTest
-  @CsvSource(delimiter = '|', textBlock = """
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
       SELECT image FROM root.plant.camera                                  | 400
       SELECT avg(*) FROM root.fleet.** GROUP BY ([0, 20), 1ms)             | 20
       """)
   void everyClientGetsAllRows(String query, int rows) throws Exception {
-    List<Integer> counts = together(() -> {
-      try (Sql sql = Sql.at(node); var result = sql.session().executeQueryStatement(query)) {
-        int count = 0;
-        for (var iterator = result.iterator(); iterator.next(); ) {
-          count++;
-        }
-        return count;
-      }
-    });
+    List<Integer> counts =
+        together(
+            () -> {
+              try (Sql sql = Sql.at(node);
+                  var result = sql.session().executeQueryStatement(query)) {
+                int count = 0;
+                for (var iterator = result.iterator(); iterator.next(); ) {
+                  count++;
+                }
+                return count;
+              }
+            });
 
     assertThat(counts).containsOnly(rows);
   }
@@ -84,11 +102,13 @@ class QueryCrowdIT {
   void sortsThatDoNotFitAreRefusedAndReleaseTheirMemory() throws Exception {
     String sort = "SELECT image FROM root.plant.camera ORDER BY image";
 
-    List<String> refusals = together(() -> {
-      try (Sql sql = Sql.at(node)) {
-        return sql.refusal(sort);
-      }
-    });
+    List<String> refusals =
+        together(
+            () -> {
+              try (Sql sql = Sql.at(node)) {
+                return sql.refusal(sort);
+              }
+            });
 
     assertThat(refusals).allMatch(text -> text.contains("dn_query_memory_bytes_max"));
     try (Sql sql = Sql.at(node)) {

@@ -93,7 +93,8 @@ public record DeletedRows(LocalRegion region, RegionReader reader) {
       RegionView parts, SeriesInfo series, TimeRange times, boolean descending)
       throws StatusException {
     // A write does not depend on the memory for queries.
-OptionalLong time = Reservation.uncounted().run(() -> reader.firstTime(parts, series, times, descending));
+    OptionalLong time =
+        Reservation.uncounted().run(() -> reader.firstTime(parts, series, times, descending));
     return time.isEmpty() ? TimeRange.NONE : new TimeRange(time.getAsLong(), time.getAsLong());
   }
 }

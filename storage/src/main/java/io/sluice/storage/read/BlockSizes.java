@@ -38,7 +38,10 @@ public final class BlockSizes {
       return 0;
     }
     // The arrays of a builder can be much longer than its rows.
-    int capacity = block.getTimeColumn() instanceof TimeColumn times ? times.getLongs().length : block.getPositionCount();
+    int capacity =
+        block.getTimeColumn() instanceof TimeColumn times
+            ? times.getLongs().length
+            : block.getPositionCount();
     long bytes = of(capacity, block.getValueColumnCount());
     for (Column column : block.getValueColumns()) {
       bytes += ofTexts(column);

@@ -3,6 +3,7 @@ package io.sluice.storage.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.memory.Reservation;
+import io.sluice.common.sync.Route;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesKey;
@@ -13,9 +14,6 @@ import io.sluice.storage.tsfile.read.SealedFileReader;
 import io.sluice.storage.tsfile.write.SealOptions;
 import io.sluice.storage.tsfile.write.SealedFileWriter;
 import io.sluice.storage.tsfile.write.TsFileSealer;
-import io.sluice.common.sync.Route;
-import io.sluice.common.sync.StoredSeries;
-import io.sluice.common.sync.rows.SeriesPoints;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -45,12 +43,18 @@ class LongTextScanTest {
   void blocksAreSmallAndCounted(int series, int rows, int peakMbMax) throws Exception {
     List<SeriesKey> keys = new ArrayList<>();
     FakeRegionView view = viewOf(series, rows, keys);
-    var request = new ScanRequest(keys, Collections.nCopies(series, TSDataType.TEXT), TimeRange.ALL, false, 0);
+    var request =
+        new ScanRequest(
+            keys, Collections.nCopies(series, TSDataType.TEXT), TimeRange.ALL, false, 0);
     var account = new CountingAccount(48 * MB);
     long allBytes = 0;
 
     try (var files = new SealedFileReader(ReadCacheOptions.DEFAULT);
-        RowBlocks blocks = Reservation.of(account).run(() -> new MergingRegionReader(files, ReadOptions.DEFAULT).scan(view, request))) {
+        RowBlocks blocks =
+            Reservation.of(account)
+                .run(
+                    () ->
+                        new MergingRegionReader(files, ReadOptions.DEFAULT).scan(view, request))) {
       for (TsBlock block = blocks.next(); block != null; block = blocks.next()) {
         long bytes = 0;
         for (Column column : block.getValueColumns()) {
@@ -73,16 +77,20 @@ class LongTextScanTest {
     Arrays.fill(texts, new Binary(new byte[TEXT_BYTES]));
     var points = new PointBatch(TSDataType.TEXT, LongStream.range(0, rows).toArray(), texts, rows);
     var spec = new SeriesSpec("image", TSDataType.TEXT, TSEncoding.PLAIN, CompressionType.LZ4);
-List<SealedFileWriter.DevicePoints> columns = new ArrayList<>();
+    List<SealedFileWriter.DevicePoints> columns = new ArrayList<>();
     for (int i = 0; i < series; i++) {
       String device = "root.plant.camera" + (100 + i);
       keys.add(new SeriesKey(device, "image"));
-      columns.add(new SealedFileWriter.DevicePoints(device, false, List.of(new SealedFileWriter.Column(spec, points))));
+      columns.add(
+          new SealedFileWriter.DevicePoints(
+              device, false, List.of(new SealedFileWriter.Column(spec, points))));
     }
     Path file = folder.resolve("1.tsfile");
-    SealedFileWriter.Facts facts = new TsFileSealer(SealOptions.DEFAULT).write(file, columns.iterator());
+    SealedFileWriter.Facts facts =
+        new TsFileSealer(SealOptions.DEFAULT).write(file, columns.iterator());
     var view = new FakeRegionView();
-    view.files.add(new SealedFile(0, 1, file, facts.lengthBytes(), facts.crc32c(), facts.times(), Route.HERE));
+    view.files.add(
+        new SealedFile(0, 1, file, facts.lengthBytes(), facts.crc32c(), facts.times(), Route.HERE));
     return view;
   }
 }

@@ -1,8 +1,8 @@
 package io.sluice.storage.read;
 
-import io.sluice.common.memory.Reservation;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.PointBatch;

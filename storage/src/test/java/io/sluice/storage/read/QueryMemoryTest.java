@@ -28,7 +28,8 @@ class QueryMemoryTest {
   private static final int WAITING_MAX = 8;
 
   private final AtomicLong nowNs = new AtomicLong();
-  private final QueryMemory memory = new QueryMemory(new QueryMemory.Options(96 * MB, 80_000, WAITING_MAX), nowNs::get);
+  private final QueryMemory memory =
+      new QueryMemory(new QueryMemory.Options(96 * MB, 80_000, WAITING_MAX), nowNs::get);
   private final ExecutorService threads = Executors.newCachedThreadPool();
 
   @AfterEach
@@ -36,14 +37,25 @@ class QueryMemoryTest {
     threads.shutdownNow();
   }
 
-  private static QueryMemory.Share add(QueryMemory.Share share, long megabytes) throws StatusException {
-    return share.run(() -> { Reservation.current().add(megabytes * MB); return share; });
+  private static QueryMemory.Share add(QueryMemory.Share share, long megabytes)
+      throws StatusException {
+    return share.run(
+        () -> {
+          Reservation.current().add(megabytes * MB);
+          return share;
+        });
   }
 
   /** Begins a query that has to wait, and that ends when it has got its memory or an error. */
   private Future<?> waiting(QueryMemory.Share share, long megabytes) {
     int before = memory.waiting();
-    Future<?> ended = threads.submit(() -> { try (share) { return add(share, megabytes); } });
+    Future<?> ended =
+        threads.submit(
+            () -> {
+              try (share) {
+                return add(share, megabytes);
+              }
+            });
     await().until(() -> memory.waiting() == before + 1);
     return ended;
   }
@@ -58,17 +70,19 @@ class QueryMemoryTest {
     List<Future<?>> ended = new ArrayList<>();
     for (int client = 0; client < WAITING_MAX; client++) {
       Random random = new Random(client);
-      ended.add(threads.submit(() -> {
-        for (int query = 0; query < 50; query++) {
-          try (QueryMemory.Share share = memory.share()) {
-            for (int step = random.nextInt(20); step >= 0; step--) {
-              add(share, 2);
-              most.accumulateAndGet(memory.usedBytes(), Math::max);
-            }
-          }
-        }
-        return null;
-      }));
+      ended.add(
+          threads.submit(
+              () -> {
+                for (int query = 0; query < 50; query++) {
+                  try (QueryMemory.Share share = memory.share()) {
+                    for (int step = random.nextInt(20); step >= 0; step--) {
+                      add(share, 2);
+                      most.accumulateAndGet(memory.usedBytes(), Math::max);
+                    }
+                  }
+                }
+                return null;
+              }));
     }
     for (Future<?> one : ended) {
       one.get();
@@ -129,29 +143,36 @@ class QueryMemoryTest {
 
   @Test
   void whatIsTooMuchIsRefusedByTheLimitsName() {
-    assertThatThrownBy(() -> add(memory.share(), 97)).isInstanceOf(StatusException.class).hasMessageContaining("96 MB of dn_query_memory_bytes_max");
+    assertThatThrownBy(() -> add(memory.share(), 97))
+        .isInstanceOf(StatusException.class)
+        .hasMessageContaining("96 MB of dn_query_memory_bytes_max");
     assertThat(memory.usedBytes()).isZero();
   }
 
   @Test
   void whoWaitsTooLongOrBehindTooManyIsRefused() throws Exception {
     QueryMemory.Share large = add(memory.share(), 90);
-    large.run(() -> {
-      List<Future<?>> line = new ArrayList<>();
-      for (int i = 0; i < WAITING_MAX; i++) {
-        line.add(waiting(memory.share(), 20));
-      }
-      assertThatThrownBy(() -> add(memory.share(), 20)).hasMessageContaining("8 queries are already waiting");
-      advance(80);
-      line.forEach(one -> assertThatThrownBy(one::get).hasMessageContaining("waited for 80000 ms"));
-      return null;
-    });
+    large.run(
+        () -> {
+          List<Future<?>> line = new ArrayList<>();
+          for (int i = 0; i < WAITING_MAX; i++) {
+            line.add(waiting(memory.share(), 20));
+          }
+          assertThatThrownBy(() -> add(memory.share(), 20))
+              .hasMessageContaining("8 queries are already waiting");
+          advance(80);
+          line.forEach(
+              one -> assertThatThrownBy(one::get).hasMessageContaining("waited for 80000 ms"));
+          return null;
+        });
   }
 
   @Test
   void aCancelledQueryStopsWaiting() throws Exception {
     add(memory.share(), 90);
-    var killed = new Cancellation(() -> Optional.of(new StatusException(StatusCode.QUERY_WAS_KILLED, "killed")));
+    var killed =
+        new Cancellation(
+            () -> Optional.of(new StatusException(StatusCode.QUERY_WAS_KILLED, "killed")));
 
     assertThatThrownBy(() -> killed.run(() -> add(memory.share(), 20))).hasMessage("killed");
     assertThat(memory.waiting()).isZero();

@@ -30,7 +30,9 @@ public interface RegionRequest<T> {
    * Whether the answer uses the memory for queries. Others, such as repairs, must not take a lack
    * of that memory for unreadable data.
    */
-  default boolean isQuery() { return false; }
+  default boolean isQuery() {
+    return false;
+  }
 
   /** Whether it needs disk space, so that it is refused while the node is read-only. */
   default boolean writes() {

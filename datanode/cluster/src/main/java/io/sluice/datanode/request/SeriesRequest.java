@@ -53,9 +53,11 @@ public record SeriesRequest(List<PathPattern> patterns, TagFilter filter, Listin
   }
 
   @Override
-public boolean isQuery() { return true; }
+  public boolean isQuery() {
+    return true;
+  }
 
-@Override
+  @Override
   public Reply<List<SeriesInfo>> ask(DataNodeService.Iface node, String region) throws TException {
     List<String> texts = patterns.stream().map(PathPattern::toString).toList();
     SeriesQuery query = new SeriesQuery(region, texts);

@@ -45,9 +45,11 @@ public record SummaryRequest(SummaryScan summaries) implements RegionRequest<TsB
   }
 
   @Override
-public boolean isQuery() { return true; }
+  public boolean isQuery() {
+    return true;
+  }
 
-@Override
+  @Override
   public Reply<TsBlock> ask(DataNodeService.Iface node, String region) throws TException {
     ScanResp answer;
     try {

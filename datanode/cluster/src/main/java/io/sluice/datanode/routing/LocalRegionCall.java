@@ -119,7 +119,7 @@ public final class LocalRegionCall implements RegionCall {
       requireWritable(local);
     }
     Reservation memory = request.isQuery() ? Reservation.current() : Reservation.uncounted();
-return memory.run(() -> request.answer(new LedRegion(region, local.reader(), local.repairs())));
+    return memory.run(() -> request.answer(new LedRegion(region, local.reader(), local.repairs())));
   }
 
   @Override

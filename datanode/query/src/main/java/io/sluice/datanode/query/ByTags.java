@@ -68,7 +68,8 @@ final class ByTags {
     columns.forEach(column -> places.putIfAbsent(column.value(), places.size()));
     List<List<String>> all = groups.all();
     SelectedSeries.requireColumns((long) all.size() * places.size());
-    SelectedSeries.reserveColumns((long) all.size() * places.size() + (long) series.all().size() * select.columns().size());
+    SelectedSeries.reserveColumns(
+        (long) all.size() * places.size() + (long) series.all().size() * select.columns().size());
     RowsPlan plan = plan(all, places.keySet());
     List<TSDataType> types = types(plan, List.copyOf(places.keySet()));
     List<ResultColumn> results = new ArrayList<>();

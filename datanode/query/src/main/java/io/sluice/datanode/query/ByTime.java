@@ -167,7 +167,8 @@ final class ByTime {
       return all.stream().map(one -> column(column, one, List.of(one))).toList();
     }
     // Only one name of each group is kept.
-List<Expression> names = Reservation.scoped(() -> shown(Levels.countsAll(column.value())).columns(column.value()));
+    List<Expression> names =
+        Reservation.scoped(() -> shown(Levels.countsAll(column.value())).columns(column.value()));
     Map<Expression, List<Expression>> groups = new LinkedHashMap<>();
     for (int i = 0; i < all.size(); i++) {
       groups.computeIfAbsent(names.get(i), absent -> new ArrayList<>()).add(all.get(i));

@@ -229,7 +229,15 @@ class HeldValuesTest {
   @Test
   void percentilesReleaseTheirMemoryAndRefuseWhatDoesNotFit() throws StatusException {
     var memory = new QueryMemory(new QueryMemory.Options(1, 0, 0));
-    try (QueryMemory.Share share = memory.share()) { Accumulator median = share.run(Percentile.of(List.of(TSDataType.INT64), new Attributes("median", Map.of(), TimeBase.UTC_MS), /* held= */ false).accumulators()::get);
+    try (QueryMemory.Share share = memory.share()) {
+      Accumulator median =
+          share.run(
+              Percentile.of(
+                          List.of(TSDataType.INT64),
+                          new Attributes("median", Map.of(), TimeBase.UTC_MS),
+                          /* held= */ false)
+                      .accumulators()
+                  ::get);
       Column values =
           new LongColumn(1_000_000, Optional.empty(), LongStream.range(0, 1_000_000).toArray());
 

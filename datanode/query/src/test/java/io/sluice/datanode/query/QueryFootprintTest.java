@@ -50,7 +50,9 @@ class QueryFootprintTest {
 
   private static void write(String device, String name, long time, TSDataType type, Object value) {
     var rows = new TestRows(CLUSTER.databases);
-    rows.write(List.of(new LogEntry.Row(device, false, time, List.of(rows.spec(name, type)), List.of(value))));
+    rows.write(
+        List.of(
+            new LogEntry.Row(device, false, time, List.of(rows.spec(name, type)), List.of(value))));
   }
 
   @AfterAll
@@ -60,24 +62,28 @@ class QueryFootprintTest {
 
   private int count(String sql) throws StatusException {
     try (QueryMemory.Share share = memory.share()) {
-      return share.run(() -> {
-        int rows = 0;
-        try (RowBlocks blocks = ((StatementResult.Rows) CLUSTER.execute(sql)).blocks()) {
-          for (TsBlock block = blocks.next(); block != null; block = blocks.next()) {
-            // The library knows the capacity of the arrays.
-            assertThat(block.getRetainedSizeInBytes()).isLessThan(memory.usedBytes());
-            rows += block.getPositionCount();
-          }
-        }
-        return rows;
-      });
+      return share.run(
+          () -> {
+            int rows = 0;
+            try (RowBlocks blocks = ((StatementResult.Rows) CLUSTER.execute(sql)).blocks()) {
+              for (TsBlock block = blocks.next(); block != null; block = blocks.next()) {
+                // The library knows the capacity of the arrays.
+                assertThat(block.getRetainedSizeInBytes()).isLessThan(memory.usedBytes());
+                rows += block.getPositionCount();
+              }
+            }
+            return rows;
+          });
     } finally {
       assertThat(memory.usedBytes()).isZero();
     }
   }
 
   @ParameterizedTest
-  @CsvSource(delimiter = '|', textBlock = """
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
       select avg(s) from root.fleet.* group by ([0, 20), 1ms)                   | 20
       select avg(s) from root.fleet.* where root.fleet.d0.s > 0 group by ([0, 1200), 1ms)                 | 1200
       select count(s) from root.fleet.* group by session(1ms) align by device   | 2000
@@ -96,24 +102,28 @@ class QueryFootprintTest {
 
   @Test
   void manyExpressionsOfOneSeriesGetShorterBlocks() throws Exception {
-    String columns = IntStream.range(0, 1_000).mapToObj(i -> "s + " + i).collect(Collectors.joining(", "));
+    String columns =
+        IntStream.range(0, 1_000).mapToObj(i -> "s + " + i).collect(Collectors.joining(", "));
 
     assertThat(count("select " + columns + " from root.plant.pump")).isEqualTo(2_000);
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {
-      "select image from root.cameras.* order by image align by device",
-      "select last_value(image) from root.cameras.*",
-      "select mode(image) from root.film.camera",
-      "select top_k(image, 'k'='200') from root.film.camera",
-      "select image from root.cameras.* hold where time >= 1 and time < 2",
-      "select replace(image, 'x', 'a longer text, by which the result becomes sixty times as long') from root.cameras.c0",
-      "select fleet.d1*.s + fleet.d10*.s from root",
-"select count(s) from root.fleet.* group by session(1ms) order by count(s) align by device",
-      "select stddev(s) from root.fleet.* group by ([0, 200), 100ms, 1ms)"
-  })
+  @ValueSource(
+      strings = {
+        "select image from root.cameras.* order by image align by device",
+        "select last_value(image) from root.cameras.*",
+        "select mode(image) from root.film.camera",
+        "select top_k(image, 'k'='200') from root.film.camera",
+        "select image from root.cameras.* hold where time >= 1 and time < 2",
+        "select replace(image, 'x', 'a longer text, by which the result becomes sixty times as long') from root.cameras.c0",
+        "select fleet.d1*.s + fleet.d10*.s from root",
+        "select count(s) from root.fleet.* group by session(1ms) order by count(s) align by device",
+        "select stddev(s) from root.fleet.* group by ([0, 200), 100ms, 1ms)"
+      })
   void aQueryThatHasToKeepTooMuchGetsAnError(String sql) {
-    assertThatThrownBy(() -> count(sql)).isInstanceOf(StatusException.class).hasMessageContaining("12 MB of dn_query_memory_bytes_max");
+    assertThatThrownBy(() -> count(sql))
+        .isInstanceOf(StatusException.class)
+        .hasMessageContaining("12 MB of dn_query_memory_bytes_max");
   }
 }

@@ -22,9 +22,9 @@ import org.apache.tsfile.enums.TSDataType;
 /** The results of SHOW DEVICES and COUNT DEVICES. */
 record DeviceTable(ClusterRegions regions, Templates templates) {
   /** The heap for a device in a map and in a row of the result. */
-private static final int DEVICE_BYTES = 100;
+  private static final int DEVICE_BYTES = 100;
 
-StatementResult show(SeriesStatement.ShowDevices show) throws StatusException {
+  StatementResult show(SeriesStatement.ShowDevices show) throws StatusException {
     ResultTable table = new ResultTable().text("Device");
     if (show.withDatabase()) {
       table.text("Database");
@@ -62,7 +62,11 @@ StatementResult show(SeriesStatement.ShowDevices show) throws StatusException {
       series = ActiveSeries.among(regions, series, active.times());
     }
     Map<String, Found> devices = new TreeMap<>();
-    for (Found one : series) { if (devices.put(one.series().device(), one) == null) { Reservation.current().add(DEVICE_BYTES); } }
+    for (Found one : series) {
+      if (devices.put(one.series().device(), one) == null) {
+        Reservation.current().add(DEVICE_BYTES);
+      }
+    }
     return devices.values();
   }
 

@@ -7,18 +7,18 @@ import io.sluice.common.status.StatusException;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.sql.statement.SeriesStatement.Filter;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.HashSet;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** Databases, devices and series as one tree of nodes, for statements about its levels. */
 final class PathTree {
   /** The heap for a path in a map and in a row of the result, besides its characters. */
-private static final int ENTRY_BYTES = 160;
+  private static final int ENTRY_BYTES = 160;
 
-private final ClusterRegions regions;
+  private final ClusterRegions regions;
 
   PathTree(ClusterRegions regions) {
     this.regions = regions;
@@ -76,7 +76,11 @@ private final ClusterRegions regions;
   }
 
   private static void add(
-      Map<String, NodeType> children, List<String> nodes, int size, NodeType type) throws StatusException { children.merge(reserved(children.keySet(), nodes, size), type,
+      Map<String, NodeType> children, List<String> nodes, int size, NodeType type)
+      throws StatusException {
+    children.merge(
+        reserved(children.keySet(), nodes, size),
+        type,
         (one, other) -> one.compareTo(other) < 0 ? one : other);
   }
 
@@ -93,10 +97,13 @@ private final ClusterRegions regions;
     }
     List<PathPattern> patterns = List.of(pattern, below(pattern));
     for (ClusterSeriesSearch.Found one : ClusterSeriesSearch.matching(regions, patterns, null)) {
-      addNode(nodes, PathPattern.split(one.series().key().path()), pattern, level); }
-    return nodes.size(); }
+      addNode(nodes, PathPattern.split(one.series().key().path()), pattern, level);
+    }
+    return nodes.size();
+  }
 
-  private static void addNode(Set<String> nodes, List<String> path, PathPattern pattern, int level) throws StatusException {
+  private static void addNode(Set<String> nodes, List<String> path, PathPattern pattern, int level)
+      throws StatusException {
     for (int size = level + 1; size <= path.size(); size++) {
       if (pattern.matches(path.subList(0, size))) {
         nodes.add(reserved(nodes, path, level + 1));
@@ -106,7 +113,8 @@ private final ClusterRegions regions;
   }
 
   /** Returns the path of some first nodes, and reserves its memory unless it is known. */
-  private static String reserved(Set<String> known, List<String> nodes, int size) throws StatusException {
+  private static String reserved(Set<String> known, List<String> nodes, int size)
+      throws StatusException {
     String path = String.join(".", nodes.subList(0, size));
     if (!known.contains(path)) {
       Reservation.current().add((long) ENTRY_BYTES + path.length());

@@ -30,9 +30,9 @@ final class SeriesTable {
       List.of("compdev", "compmintime", "compmaxtime");
 
   /** The heap for the key and the last time of a series in a map. */
-private static final int LAST_TIME_BYTES = 88;
+  private static final int LAST_TIME_BYTES = 88;
 
-private SeriesTable() {}
+  private SeriesTable() {}
 
   static ResultTable of(ClusterRegions regions, SeriesStatement.Show show) throws StatusException {
     PathPattern pattern = PathPattern.of(show.pattern());
@@ -57,7 +57,7 @@ private SeriesTable() {}
     List<ClusterSeriesSearch.Found> ordered = new ArrayList<>(found);
     if (order == Order.BY_LAST_TIME) {
       Reservation.current().add((long) LAST_TIME_BYTES * found.size());
-Map<SeriesKey, Long> times = new HashMap<>();
+      Map<SeriesKey, Long> times = new HashMap<>();
       for (ClusterSeriesSearch.Found one : found) {
         times.put(one.series().key(), lastTimeMs(one));
       }

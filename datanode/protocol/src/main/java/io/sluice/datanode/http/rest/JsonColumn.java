@@ -30,7 +30,7 @@ final class JsonColumn {
 
   private static final byte[] NULL = "null".getBytes(UTF_8);
 
-private final Request request;
+  private final Request request;
   private final List<byte[]> parts = new ArrayList<>();
 
   /** The bytes after the last part; null between two calls of {@link #append}. */
@@ -79,9 +79,11 @@ private final Request request;
   }
 
   /** Writes an ASCII character into the current element. */
-void write(char json) { part.append(json); }
+  void write(char json) {
+    part.append(json);
+  }
 
-/** Writes a value. NaN and the infinities are strings, since JSON has no such numbers. */
+  /** Writes a value. NaN and the infinities are strings, since JSON has no such numbers. */
   void writeValue(TSDataType type, Column column, int row) throws HttpException {
     if (column.isNull(row) || type.isBinary()) {
       writeString(type, column, row);
@@ -101,7 +103,7 @@ void write(char json) { part.append(json); }
   void writeString(TSDataType type, Column column, int row) throws HttpException {
     if (column.isNull(row)) {
       part.write(NULL);
-endFullPart();
+      endFullPart();
     } else if (type.isBinary()) {
       byte[] bytes = column.getBinary(row).getValues();
       write(type == TSDataType.BLOB ? "\"0x" : "\"");
@@ -112,9 +114,9 @@ endFullPart();
       part.append('"');
     } else {
       // Numbers, booleans and dates need no escapes.
-part.append('"');
-write(ColumnText.of(type, column, row));
-part.append('"');
+      part.append('"');
+      write(ColumnText.of(type, column, row));
+      part.append('"');
     }
   }
 

@@ -88,7 +88,9 @@ public final class SqlApi {
     rows.write(cursor.withTime() ? "[\"" + block.getTimeByIndex(row) + "\"" : "[");
     boolean first = !cursor.withTime();
     for (ResultColumn described : cursor.columns()) {
-      if (!first) { rows.write(','); }
+      if (!first) {
+        rows.write(',');
+      }
       rows.writeString(described.type(), block.getColumn(described.block()), row);
       first = false;
     }

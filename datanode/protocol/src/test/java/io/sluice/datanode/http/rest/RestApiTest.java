@@ -4,15 +4,15 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sluice.common.status.StatusCode;
 import io.sluice.datanode.http.HttpFixture;
 import io.sluice.storage.region.ApplyResult;
 import java.io.InputStream;
 import java.net.http.HttpResponse;
-import java.util.List;
 import java.util.HexFormat;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.List;
 import java.util.stream.LongStream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
@@ -109,7 +109,8 @@ class RestApiTest extends HttpFixture {
 
     JsonNode rest = mapper.readTree(query(sql));
 
-    assertThat(List.of(rest.at("/values/0/0").asText(), rest.at("/values/1/0").asText())).isEqualTo(expected);
+    assertThat(List.of(rest.at("/values/0/0").asText(), rest.at("/values/1/0").asText()))
+        .isEqualTo(expected);
   }
 
   @Test

@@ -1,11 +1,11 @@
 package io.sluice.datanode.rpc.call;
 
-import io.sluice.storage.read.QueryMemory;
-import io.sluice.common.memory.Reservation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusException;
+import io.sluice.storage.read.QueryMemory;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +80,7 @@ class ReplyBlocksTest {
         .hasMessageContaining("exceeds the maximum size of a response");
   }
 
-@Test
+  @Test
   void aReplyIsReservedBeforeItIsWrittenAndOutlastsItsQuery() throws Exception {
     var memory = new QueryMemory(new QueryMemory.Options(16 << 20, 0, 0));
     QueryMemory.Share share = memory.share();
@@ -90,7 +90,8 @@ class ReplyBlocksTest {
       assertThat(reply.accept(texts(40, 1 << 20))).isEqualTo(4);
       share.close();
       assertThat(memory.usedBytes()).isGreaterThanOrEqualTo(reply.blocks().get(0).remaining());
-      assertThatThrownBy(() -> new ReplyBlocks(1, reserved).accept(texts(1, 13 << 20))).hasMessageContaining("dn_query_memory_bytes_max");
+      assertThatThrownBy(() -> new ReplyBlocks(1, reserved).accept(texts(1, 13 << 20)))
+          .hasMessageContaining("dn_query_memory_bytes_max");
     }
     assertThat(memory.usedBytes()).isZero();
   }

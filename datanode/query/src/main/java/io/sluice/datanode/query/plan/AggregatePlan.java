@@ -30,8 +30,8 @@ final class AggregatePlan implements RowSource {
   /** Aggregates that are computed in one scan, few enough to keep a reader for each series. */
   private static final int TOGETHER = 64;
 
-/** Aggregates without GROUP BY whose summaries are in memory together. */
-private static final int SUMMARIZED_TOGETHER = 25_000;
+  /** Aggregates without GROUP BY whose summaries are in memory together. */
+  private static final int SUMMARIZED_TOGETHER = 25_000;
 
   private final RowsWanted wanted;
   private final Scans scans;
@@ -195,9 +195,12 @@ private static final int SUMMARIZED_TOGETHER = 25_000;
     SummaryPlan summaries = new SummaryPlan(scans);
 
     List<SummaryPlan> plans = new ArrayList<>(List.of(firsts, lasts, summaries));
-for (Input input : inputs) {
-if (summaries.size() == SUMMARIZED_TOGETHER) { summaries = new SummaryPlan(scans); plans.add(summaries); }
-Boolean last = decidedByLast(input);
+    for (Input input : inputs) {
+      if (summaries.size() == SUMMARIZED_TOGETHER) {
+        summaries = new SummaryPlan(scans);
+        plans.add(summaries);
+      }
+      Boolean last = decidedByLast(input);
       // In scans of their own, since regions find the first or last point without reading the
       // others.
       SummaryPlan plan = last == null ? summaries : last ? lasts : firsts;
@@ -210,7 +213,8 @@ Boolean last = decidedByLast(input);
         others.add(input);
       }
     }
-    for (SummaryPlan plan : plans) { if (plan.size() > 0) {
+    for (SummaryPlan plan : plans) {
+      if (plan.size() > 0) {
         parts.add(
             () ->
                 new WholeGroup.Input(

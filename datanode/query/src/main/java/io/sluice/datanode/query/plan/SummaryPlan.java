@@ -117,7 +117,9 @@ final class SummaryPlan {
         .compile(argument);
   }
 
-  int size() { return inputs.size(); }
+  int size() {
+    return inputs.size();
+  }
 
   /** For each column of the groups, the index of the answer's aggregate. */
   List<Integer> targets() {

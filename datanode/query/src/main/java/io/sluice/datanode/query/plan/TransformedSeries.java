@@ -27,9 +27,9 @@ import org.apache.tsfile.enums.TSDataType;
  */
 final class TransformedSeries implements RowSource {
   /** The heap for a function with its own scan, besides points. */
-private static final int FUNCTION_BYTES = 4 << 10;
+  private static final int FUNCTION_BYTES = 4 << 10;
 
-private final Scans scans;
+  private final Scans scans;
   private final Scans.Scan scan;
   private final ExpressionCompiler compiler;
   private final Map<Expression, ColumnExpression> known = new HashMap<>();
@@ -100,7 +100,7 @@ private final Scans scans;
 
   private ColumnExpression made(Expression.Call call) throws StatusException {
     Reservation.current().add(FUNCTION_BYTES);
-List<Expression> given = Constants.columns(call);
+    List<Expression> given = Constants.columns(call);
     RowSource source = RowSource.of(given, scans);
     List<ColumnExpression> series = new ArrayList<>();
     for (Expression one : given) {

@@ -11,7 +11,7 @@ import org.apache.tsfile.read.common.block.TsBlockBuilder;
 /** Points that a function has made, as a block of one column. */
 public final class NewPoints {
   /** A query can have thousands of functions that make few points each. */
-static final int INITIAL_ROWS = 16;
+  static final int INITIAL_ROWS = 16;
 
   private final TSDataType type;
   private TsBlockBuilder points;

@@ -25,9 +25,11 @@ class SortedRowsTest {
     return blocks(blocks, time -> time);
   }
 
-  private RowBlocks sorted(RowBlocks rows, long wanted) throws StatusException { return memory.share().run(() -> new SortedRows(rows, TYPES, DOWN, wanted)); }
+  private RowBlocks sorted(RowBlocks rows, long wanted) throws StatusException {
+    return memory.share().run(() -> new SortedRows(rows, TYPES, DOWN, wanted));
+  }
 
-private static RowBlocks blocks(int blocks, LongUnaryOperator valueAt) {
+  private static RowBlocks blocks(int blocks, LongUnaryOperator valueAt) {
     return new RowBlocks() {
       private int next;
 

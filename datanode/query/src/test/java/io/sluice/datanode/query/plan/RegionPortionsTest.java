@@ -46,8 +46,10 @@ class RegionPortionsTest {
     List<Long> all = LongStream.rangeClosed(2, ROWS).boxed().toList();
     List<Long> reversed = new ArrayList<>(all);
     Collections.reverse(reversed);
-    assertThat(times(new RegionPortions(region, scan(false, 0), portionRows, 1 << 20))).isEqualTo(all);
-    assertThat(times(new RegionPortions(region, scan(true, 0), portionRows, 1 << 20))).isEqualTo(reversed);
+    assertThat(times(new RegionPortions(region, scan(false, 0), portionRows, 1 << 20)))
+        .isEqualTo(all);
+    assertThat(times(new RegionPortions(region, scan(true, 0), portionRows, 1 << 20)))
+        .isEqualTo(reversed);
     assertThat(times(new RegionPortions(region, scan(true, 9), portionRows, 1 << 20)))
         .isEqualTo(reversed.subList(0, 9));
   }
