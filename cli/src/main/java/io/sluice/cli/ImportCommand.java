@@ -179,7 +179,8 @@ final class ImportCommand implements Callable<Integer> {
   @Option(
       names = "--last-wins",
       description =
-          "Do not report an error when a line replaces an earlier one with the same time.")
+          "Let a line replace an earlier one with the same time, and a rounded time replace a"
+              + " stored point.")
   private boolean lastWins;
 
   @Option(
@@ -221,7 +222,9 @@ final class ImportCommand implements Callable<Integer> {
           server == null ? device -> new SeriesCatalog.Device(Map.of(), false) : server;
       TabletSink sink = dryRun ? (tablet, isAligned) -> {} : tablets;
       ImportResult result =
-          new CsvImport(source.file(), options(times), catalog, sink, progress).run();
+          new CsvImport(
+                  source.file(), options(times), catalog, lastWins ? null : server, sink, progress)
+              .run();
       progress.end();
       boolean zoneInFile = result.zoneOfFile() != null;
       new ImportSummary(

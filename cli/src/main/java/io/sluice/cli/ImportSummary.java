@@ -91,9 +91,10 @@ record ImportSummary(
         : text
             + ", "
             + result.replacedLines()
-            + " with other values (the first is line "
+            + " with other values or finer times (the first is line "
             + result.firstReplaced()
-            + ").";
+            + "). To keep all of them, name the column that tells them apart with --node or"
+            + " --series, or use a server with a finer timestamp_precision.";
   }
 
   private void printTimes(ImportResult result, PrintWriter out, PrintWriter err) {

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.apache.tsfile.enums.TSDataType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -142,6 +143,60 @@ time,v~1899-12-30 00:00,1~2025-07-15 12:00,1 | 0 | clock that is not set
                 "1970-01-01 00:00"))
         .isEqualTo(1);
     assertThat(points("v")).containsOnlyKeys(3L, 4L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "time,v\n2026-03-02T00:00:00.00025Z,1\n2026-03-02T00:00:00.0005Z,1\n",
+        "time,v\n1772409600000250,1\n1772409600009000,1\n1772409600000500,1\n",
+        "time,v\n5,0\n9,1\n5,-1\n",
+        "time,tag,value\n5,x,1\n5,`x`,2\n",
+        "time,tag,value,q\n5,x,1,2\n5,x.q,3,4\n"
+      })
+  void noLineSilentlyReplacesAnother(String csv) throws Exception {
+    assertThat(runInto(csv)).as(console.out()).isEqualTo(1);
+    assertThat(console.out() + console.err()).containsAnyOf("replaced an earlier", "already has");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Time,Device,v\n5,root.a.b,1\n5,root.a.`b`,2\n",
+        "Time,root.a.b.v,root.a.`b`.v\n5,1,2\n"
+      })
+  void twoSpellingsOfAPathAreOneSeries(String csv) throws Exception {
+    assertThat(run(csv)).isEqualTo(1);
+    assertThat(console.out() + console.err()).containsAnyOf("replaced an earlier", "appears twice");
+  }
+
+  @Test
+  void aRoundedTimeReplacesAStoredPointOnlyOnRequest() throws Exception {
+    server.answer(
+        "SHOW TIMESERIES root.a.b.*",
+        FakeTable.ofTexts(
+            List.of("Timeseries", "DataType"), List.of(List.of("root.a.b.v", "DOUBLE"))));
+    server.answer(
+        "SELECT a.b.v FROM root WHERE time >= 4 AND time <= 5",
+        new FakeTable(
+            true,
+            List.of("root.a.b.v"),
+            List.of(TSDataType.DOUBLE),
+            List.of(new FakeTable.Row(5, 1.5))));
+    String csv = "time,v\n1970-01-01T00:00:00.0045Z,1\n1970-01-01T00:00:00.0055Z,%s\n";
+
+    assertThat(runInto(csv.formatted(2.5))).isEqualTo(1);
+    assertThat(console.err()).contains("line 3 would replace a stored point", "--last-wins");
+    assertThat(server.points()).isEmpty();
+    assertThat(runInto(csv.formatted(1.5))).isZero();
+    assertThat(runInto(csv.formatted(2.5), "--last-wins")).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1e999999999", "1e-999999999", "1e99999999999"})
+  void aTimeWithAHugeExponentRejectsOnlyItsLine(String time) throws Exception {
+    assertThat(runInto("time,v\n1,1\n" + time + ",2\n3,3\n", "--time-unit", "s")).isEqualTo(1);
+    assertThat(points("v")).containsOnlyKeys(1_000L, 3_000L);
   }
 
   @ParameterizedTest

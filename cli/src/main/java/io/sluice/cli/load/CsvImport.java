@@ -16,6 +16,7 @@ import io.sluice.cli.load.layout.SkippedLines;
 import io.sluice.cli.load.layout.TableStart;
 import io.sluice.cli.server.RefusedException;
 import io.sluice.cli.server.SeriesCatalog;
+import io.sluice.cli.server.StoredPoints;
 import io.sluice.cli.server.TabletSink;
 import io.sluice.cli.server.UnreachableException;
 import io.sluice.cli.value.BadValueException;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Imports one file. For one run, on one thread. */
 public final class CsvImport {
@@ -35,6 +37,9 @@ public final class CsvImport {
   private final TabletSink sink;
   private final ImportWatcher watcher;
 
+  /** Null if rounded times may replace stored points, or once that is ruled out. */
+  private StoredPoints stored;
+
   private TextFile file;
   private TableStart start;
   private CsvLayout layout;
@@ -43,15 +48,22 @@ public final class CsvImport {
   /** Null during the first pass, which finds these lines. */
   private SkippedLines skipped;
 
+  /**
+   * Prepares an import.
+   *
+   * @param stored null if rounded times may replace stored points
+   */
   public CsvImport(
       Path path,
       ImportOptions options,
       SeriesCatalog catalog,
+      StoredPoints stored,
       TabletSink sink,
       ImportWatcher watcher) {
     this.path = path;
     this.options = options;
     this.catalog = catalog;
+    this.stored = stored;
     this.sink = sink;
     this.watcher = watcher;
   }
@@ -59,7 +71,16 @@ public final class CsvImport {
   /** Is handed the records of the table, without its header. */
   private interface Records {
     void take(CsvRecord record)
-        throws BadLayoutException, ImportStoppedException, RefusedException, UnreachableException;
+        throws IOException,
+            BadLayoutException,
+            ImportStoppedException,
+            RefusedException,
+            UnreachableException;
+  }
+
+  /** Is handed the rows that can be read. */
+  private interface Rows {
+    void take(RowReader.Row row) throws RefusedException, UnreachableException;
   }
 
   /**
@@ -155,7 +176,11 @@ public final class CsvImport {
   }
 
   private void take(CsvRecord record, RowReader reader, RowGathering rows, ImportTally tally)
-      throws BadLayoutException, ImportStoppedException, RefusedException, UnreachableException {
+      throws IOException,
+          BadLayoutException,
+          ImportStoppedException,
+          RefusedException,
+          UnreachableException {
     if (record instanceof CsvRecord.Bad bad) {
       tally.badLine();
       watcher.badLine(bad.line(), bad.reason() + (bad.isGarbled() ? TableStart.OTHER_CHARSET : ""));
@@ -163,6 +188,9 @@ public final class CsvImport {
     }
     try {
       RowReader.Row row = reader.read((CsvRecord.Fields) record);
+      if (stored != null && StoredCollisions.concerns(row)) {
+        protectStoredPoints(reader);
+      }
       for (RowReader.LeftOut value : row.leftOut()) {
         watcher.badLine(row.line(), value.reason());
       }
@@ -171,6 +199,22 @@ public final class CsvImport {
     } catch (BadValueException e) {
       tally.badLine();
       watcher.badLine(record.line(), e.getMessage());
+    }
+  }
+
+  /** Compares the whole file before the first line that could replace a stored point is sent. */
+  private void protectStoredPoints(RowReader reader)
+      throws IOException,
+          BadLayoutException,
+          ImportStoppedException,
+          RefusedException,
+          UnreachableException {
+    var collisions = new StoredCollisions(stored);
+    stored = null;
+    read(ImportWatcher.Pass.REPLACED, record -> see(record, reader, collisions::see));
+    Optional<String> error = collisions.error();
+    if (error.isPresent()) {
+      throw new ImportStoppedException(error.get(), null);
     }
   }
 
@@ -183,21 +227,21 @@ public final class CsvImport {
     Replacements found = new Replacements();
     for (int part = 0; part < parts; part++) {
       SeenValues seen = new SeenValues(part, parts);
-      read(ImportWatcher.Pass.REPLACED, record -> see(record, reader, seen, found));
+      Rows rows =
+          row ->
+              row.parts().forEach(one -> seen.see(row, one.target().number(), one.values(), found));
+      read(ImportWatcher.Pass.REPLACED, record -> see(record, reader, rows));
     }
     tally.replaced(found);
   }
 
-  private static void see(CsvRecord record, RowReader reader, SeenValues seen, Replacements found)
+  private static void see(CsvRecord record, RowReader reader, Rows rows)
       throws BadLayoutException, RefusedException, UnreachableException {
     if (record instanceof CsvRecord.Fields fields) {
       try {
-        RowReader.Row row = reader.read(fields);
-        for (RowReader.Part part : row.parts()) {
-          seen.see(row.line(), part.target().number(), row.time(), part.values(), found);
-        }
+        rows.take(reader.read(fields));
       } catch (BadValueException e) {
-        // It was reported in the pass that sent the rows.
+        // It is reported in the pass that sends the rows.
         return;
       }
     }

@@ -13,8 +13,12 @@ import java.util.List;
 import java.util.Map;
 import org.apache.tsfile.enums.TSDataType;
 
-/** How the fields of a line become values of one device. */
-record DevicePlan(String device, boolean aligned, List<Value> values) {
+/**
+ * How the fields of a line become values of one device.
+ *
+ * @param exists whether the server had the device before
+ */
+record DevicePlan(String device, boolean exists, boolean aligned, List<Value> values) {
   /**
    * One value of each line.
    *
@@ -73,6 +77,10 @@ record DevicePlan(String device, boolean aligned, List<Value> values) {
         }
       }
     }
-    return new DevicePlan(place.device(), aligned || existing.aligned(), List.copyOf(values));
+    return new DevicePlan(
+        place.device(),
+        !existing.types().isEmpty(),
+        aligned || existing.aligned(),
+        List.copyOf(values));
   }
 }

@@ -47,8 +47,7 @@ final class ImportTally {
     lastTime = Math.max(lastTime, row.time());
     for (RowReader.Part part : row.parts()) {
       countNotNumbers(part);
-      inOrder =
-          inOrder && part.target().times().see(row.line(), row.time(), part.values(), replaced);
+      inOrder = inOrder && part.target().times().see(row, part.values(), replaced);
     }
   }
 

@@ -24,6 +24,8 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,11 +56,13 @@ final class RowReader {
   /**
    * What a line holds.
    *
+   * @param residue as in {@link TimeReading.Moment}
    * @param missing titles of the columns that have a placeholder for a missing reading
    */
   record Row(
       long line,
       long time,
+      long residue,
       Set<TimeDoubt> doubts,
       List<Part> parts,
       List<LeftOut> leftOut,
@@ -73,6 +77,12 @@ final class RowReader {
   private final SeriesCatalog catalog;
   private final LinePaths paths;
   private final Map<LinePaths.Place, Target> targets = new HashMap<>();
+
+  /** The same targets, once each: two spellings of a path must share one. */
+  private final Map<List<String>, Target> byNames = new LinkedHashMap<>();
+
+  /** Where lines name their series, the paths of all columns that have a target. */
+  private final Set<List<String>> namedSeries = new HashSet<>();
 
   /** The devices of all lines; empty before the first line, and where each line names its own. */
   private final List<Target> headerTargets = new ArrayList<>();
@@ -118,6 +128,7 @@ final class RowReader {
     return new Row(
         record.line(),
         time.orElse(moment.first()),
+        moment.residue(),
         doubts(moment, time.isEmpty()),
         parts,
         leftOut,
@@ -126,7 +137,7 @@ final class RowReader {
 
   private static Set<TimeDoubt> doubts(TimeReading.Moment moment, boolean ambiguous) {
     Set<TimeDoubt> doubts = EnumSet.noneOf(TimeDoubt.class);
-    if (moment.rounded()) {
+    if (moment.residue() != 0) {
       doubts.add(TimeDoubt.ROUNDED);
     }
     if (moment.skipped() || ambiguous) {
@@ -169,14 +180,15 @@ final class RowReader {
   }
 
   Iterable<Target> targets() {
-    return targets.values();
+    return byNames.values();
   }
 
   private List<Target> headerTargets()
       throws BadLayoutException, RefusedException, UnreachableException {
     if (headerTargets.isEmpty()) {
       for (String device : devices()) {
-        headerTargets.add(target(new LinePaths.Place(device, null)));
+        var place = new LinePaths.Place(device, null);
+        headerTargets.add(newTarget(place, plan(place), List.of(device)));
       }
     }
     return headerTargets;
@@ -186,20 +198,64 @@ final class RowReader {
     return layout.columns().stream().map(CsvLayout.Column::device).distinct().toList();
   }
 
+  /** Returns the target of a line that names its device or series. */
   private Target target(LinePaths.Place place)
-      throws BadLayoutException, RefusedException, UnreachableException {
+      throws BadValueException, BadLayoutException, RefusedException, UnreachableException {
     Target target = targets.get(place);
-    if (target == null) {
-      if (targets.size() >= TARGETS_MAX) {
-        throw new BadLayoutException("more than " + TARGETS_MAX + " devices: split the file");
-      }
-      DevicePlan plan =
-          DevicePlan.of(place, layout, look, catalog.device(place.device()), options.aligned());
-      target = new Target(plan, new PendingRows(plan), new SameTimes(), nextNumber);
-      nextNumber += plan.values().size() + 1;
-      targets.put(place, target);
+    if (target != null) {
+      return target;
     }
+    List<String> names =
+        SeriesPath.nodeNames(
+            place.series() == null
+                ? place.device()
+                : new SeriesPath(place.device(), SeriesPath.node(place.series())).path());
+    target = byNames.get(names);
+    if (target == null) {
+      DevicePlan plan = plan(place);
+      if (place.series() != null) {
+        claimSeries(plan);
+      }
+      return newTarget(place, plan, names);
+    }
+    remember(place, target);
     return target;
+  }
+
+  /** The column Quality of the tag A has the same series as a tag that is named A.Quality. */
+  private void claimSeries(DevicePlan plan) throws BadValueException {
+    List<List<String>> claimed = new ArrayList<>();
+    for (DevicePlan.Value value : plan.values()) {
+      String path = new SeriesPath(plan.device(), value.measurement()).path();
+      List<String> names = SeriesPath.nodeNames(path);
+      if (namedSeries.contains(names)) {
+        throw new BadValueException(
+            "the series %s already has the values of another name and column. Rename one of them, or leave the column out with --skip"
+                .formatted(path));
+      }
+      claimed.add(names);
+    }
+    namedSeries.addAll(claimed);
+  }
+
+  private DevicePlan plan(LinePaths.Place place) throws RefusedException, UnreachableException {
+    return DevicePlan.of(place, layout, look, catalog.device(place.device()), options.aligned());
+  }
+
+  private Target newTarget(LinePaths.Place place, DevicePlan plan, List<String> names)
+      throws BadLayoutException {
+    var target = new Target(plan, new PendingRows(plan), new SameTimes(), nextNumber);
+    nextNumber += plan.values().size() + 1;
+    remember(place, target);
+    byNames.put(names, target);
+    return target;
+  }
+
+  private void remember(LinePaths.Place place, Target target) throws BadLayoutException {
+    if (targets.size() >= TARGETS_MAX) {
+      throw new BadLayoutException("more than " + TARGETS_MAX + " devices: split the file");
+    }
+    targets.put(place, target);
   }
 
   /** The values of one device in this line, or null if there is none. */

@@ -1,7 +1,5 @@
 package io.sluice.cli.load;
 
-import java.util.Objects;
-
 /**
  * Finds lines of one device that replace earlier ones, as long as its times go one way: then equal
  * times are neighbours, and one row is all that has to be remembered.
@@ -9,6 +7,7 @@ import java.util.Objects;
 final class SameTimes {
   private boolean any;
   private long lastTime;
+  private long lastResidue;
   private Object[] lastValues;
 
   /** 1 upwards, -1 downwards, 0 while there is one time only. */
@@ -22,7 +21,8 @@ final class SameTimes {
    * @return false if the order of times has changed: equal ones may be anywhere then, and this
    *     class cannot find them
    */
-  boolean see(long line, long time, Object[] values, Replacements found) {
+  boolean see(RowReader.Row row, Object[] values, Replacements found) {
+    long time = row.time();
     int step = any ? Long.compare(time, lastTime) : 0;
     if (!any || step != 0) {
       if (step * direction < 0) {
@@ -31,6 +31,7 @@ final class SameTimes {
       direction = step == 0 ? direction : step;
       any = true;
       lastTime = time;
+      lastResidue = row.residue();
       lastValues = values;
       return true;
     }
@@ -39,13 +40,16 @@ final class SameTimes {
     int other = 0;
     for (int i = 0; i < values.length; i++) {
       if (values[i] != null) {
-        same += Objects.equals(values[i], merged[i]) ? 1 : 0;
-        other += merged[i] != null && !values[i].equals(merged[i]) ? 1 : 0;
+        // An equal value is another reading if its time was different before it was rounded.
+        boolean repeats = values[i].equals(merged[i]) && row.residue() == lastResidue;
+        same += repeats ? 1 : 0;
+        other += merged[i] != null && !repeats ? 1 : 0;
         merged[i] = values[i];
       }
     }
     lastValues = merged;
-    found.sameRow(line, same, other);
+    lastResidue = row.residue();
+    found.sameRow(row.line(), same, other);
     return true;
   }
 }

@@ -35,7 +35,8 @@ final class SeenValues {
    *
    * @param firstSeries the number of the row itself; its values' are the next ones
    */
-  void see(long line, int firstSeries, long time, Object[] values, Replacements found) {
+  void see(RowReader.Row row, int firstSeries, Object[] values, Replacements found) {
+    long time = row.time();
     if (Math.floorMod(mixed(firstSeries, time) >>> 7, parts) != part) {
       return;
     }
@@ -44,15 +45,25 @@ final class SeenValues {
     int other = 0;
     for (int i = 0; i < values.length; i++) {
       if (values[i] != null) {
-        int hash = values[i].hashCode();
+        int hash = mixed(hash(values[i]), row.residue());
         Integer old = put(firstSeries + 1 + i, time, hash);
         same += old != null && old == hash ? 1 : 0;
         other += old != null && old != hash ? 1 : 0;
       }
     }
     if (before) {
-      found.sameRow(line, same, other);
+      found.sameRow(row.line(), same, other);
     }
+  }
+
+  /** The hash codes of the JDK are equal for such common values as 0 and -1. */
+  private static int hash(Object value) {
+    if (value instanceof Long number) {
+      return mixed(0, number);
+    }
+    return value instanceof Double number
+        ? mixed(0, Double.doubleToLongBits(number))
+        : value.hashCode();
   }
 
   /** Stores a value's hash; returns the one that it replaces, or null. */

@@ -9,14 +9,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.apache.tsfile.enums.TSDataType;
 
 /**
  * Asks with SHOW statements, and again when the connection breaks, as long as {@link
  * SessionTablets} waits for a server that restarts. Confined to one thread.
  */
-public final class ServerCatalog implements SeriesCatalog, AutoCloseable {
+public final class ServerCatalog implements SeriesCatalog, StoredPoints, AutoCloseable {
   private static final int PATH_NOT_EXIST = 508;
+  private static final int NO_PERMISSION = 803;
 
   private final ServerAddress address;
   private ServerConnection connection;
@@ -50,6 +52,30 @@ public final class ServerCatalog implements SeriesCatalog, AutoCloseable {
         if (tries == SessionTablets.RETRIES_MAX || !pause()) {
           throw e;
         }
+      }
+    }
+  }
+
+  /** A user who may only write finds no points. */
+  @Override
+  public void read(String series, long first, long last, BiConsumer<Long, Object> points)
+      throws RefusedException, UnreachableException {
+    String query =
+        "SELECT %s FROM root WHERE time >= %d AND time <= %d"
+            .formatted(SeriesPath.quoted(series).substring("root.".length()), first, last);
+    try {
+      if (connection.execute(query, ZoneOffset.UTC) instanceof Answer.Rows answer) {
+        try (ResultRows rows = answer.rows()) {
+          while (rows.next()) {
+            Object value = rows.values()[1];
+            boolean isDate = rows.types().get(1) == TSDataType.DATE;
+            points.accept(rows.time(), isDate ? ResultRows.date((Integer) value) : value);
+          }
+        }
+      }
+    } catch (RefusedException e) {
+      if (e.code() != NO_PERMISSION) {
+        throw e;
       }
     }
   }

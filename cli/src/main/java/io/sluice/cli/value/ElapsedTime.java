@@ -33,7 +33,8 @@ public record ElapsedTime(long start, Duration unit, TimePrecision precision)
       // Computed times have errors in both directions, as in 0.00029999999999999997.
       BigDecimal exact = seconds.multiply(BigDecimal.valueOf(precision.perSecond()));
       BigDecimal ticks = exact.setScale(0, RoundingMode.HALF_UP);
-      return Moment.at(Math.addExact(start, ticks.longValueExact()), ticks.compareTo(exact) != 0);
+      long residue = Double.doubleToLongBits(exact.subtract(ticks).doubleValue());
+      return Moment.at(Math.addExact(start, ticks.longValueExact()), residue);
     } catch (ArithmeticException e) {
       throw new BadValueException("time out of range: " + ValueText.shown(text));
     }

@@ -7,11 +7,12 @@ public interface TimeReading {
    *
    * @param second differs from {@code first} if clocks showed the time twice
    * @param skipped whether clocks jumped over the time
-   * @param rounded whether the text is finer than the server's unit
+   * @param residue 0 unless the text is finer than the server's unit. It tells apart the times that
+   *     get one timestamp.
    */
-  record Moment(long first, long second, boolean skipped, boolean rounded) {
-    static Moment at(long time, boolean rounded) {
-      return new Moment(time, time, /* skipped= */ false, rounded);
+  record Moment(long first, long second, boolean skipped, long residue) {
+    static Moment at(long time, long residue) {
+      return new Moment(time, time, /* skipped= */ false, residue);
     }
   }
 

@@ -3,6 +3,7 @@ package io.sluice.cli.value;
 import io.sluice.common.time.LocalReading;
 import io.sluice.common.time.TimePrecision;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -84,7 +85,7 @@ public final class TimeText implements TimeReading {
     String trimmed = text.strip();
     if (isWholeNumber(trimmed)) {
       try {
-        return Moment.at(Long.parseLong(trimmed), false);
+        return Moment.at(Long.parseLong(trimmed), 0);
       } catch (NumberFormatException e) {
         throw new BadValueException("time out of range: " + quote(text));
       }
@@ -143,7 +144,7 @@ public final class TimeText implements TimeReading {
           first,
           precision.timestamp(time.second()),
           time.skipped(),
-          !precision.instant(first).equals(time.first()));
+          Duration.between(precision.instant(first), time.first()).toNanos());
     } catch (DateTimeException | ArithmeticException e) {
       throw new BadValueException("time out of range: " + quote(text));
     }

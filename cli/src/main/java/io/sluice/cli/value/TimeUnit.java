@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** The unit of a time that is written as a number. */
 public enum TimeUnit {
@@ -27,6 +28,9 @@ public enum TimeUnit {
 
   /** The year 2100. Larger numbers count milliseconds of the years 1970 to 1973. */
   private static final long SECONDS_MAX = 4_102_444_800L;
+
+  /** Exact arithmetic with a longer number or exponent can take hours. */
+  private static final Pattern COMPUTABLE = Pattern.compile("[^eE]{1,100}([eE][+-]?0*\\d{1,2})?");
 
   private static final LocalDateTime SPREADSHEET_ZERO = LocalDateTime.of(1899, 12, 30, 0, 0);
 
@@ -80,6 +84,9 @@ public enum TimeUnit {
           Conversions.isNumber(trimmed) && !trimmed.endsWith("N") && !trimmed.endsWith("y");
       if (!isNumber || (isServers && TimeText.isWholeNumber(trimmed))) {
         return times.moment(text);
+      }
+      if (!COMPUTABLE.matcher(trimmed).matches()) {
+        throw new BadValueException("time out of range: " + ValueText.shown(text));
       }
       try {
         if (this == DAYS) {

@@ -73,9 +73,14 @@ public final class LayoutSearch {
           "a time and at least one value are needed in each line, with the separator between them");
     }
     CsvLayout layout = search.find();
-    Set<String> seen = new HashSet<>();
+    Set<List<String>> seen = new HashSet<>();
     for (CsvLayout.Column column : layout.columns()) {
-      if (!seen.add(column.device() + "." + column.measurement())) {
+      // Where lines name their series, a column has only a suffix of its name.
+      List<String> names =
+          layout.series() == NONE
+              ? SeriesPath.nodeNames(column.device() + "." + column.measurement())
+              : List.of(column.measurement());
+      if (!seen.add(names)) {
         throw new BadLayoutException("column " + column.title() + " appears twice");
       }
     }
