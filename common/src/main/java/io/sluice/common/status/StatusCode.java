@@ -36,6 +36,10 @@ public final class StatusCode {
   public static final int WRITE_REJECTED = 606;
   public static final int OUT_OF_TTL = 607;
   public static final int ALIGNMENT_ERROR = 609;
+
+  /** A point would replace another only through rounding or mapping. IoTDB has no such code. */
+  public static final int POINT_COLLISION = 690;
+
   public static final int SQL_PARSE_ERROR = 700;
   public static final int SEMANTIC_ERROR = 701;
 

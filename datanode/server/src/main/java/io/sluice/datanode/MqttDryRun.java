@@ -15,6 +15,8 @@ import io.sluice.datanode.mqtt.sparkplug.SparkplugReader;
 import io.sluice.datanode.mqtt.sparkplug.core.SparkplugTopic;
 import io.sluice.datanode.session.TextRow;
 import io.sluice.datanode.session.TypedRow;
+import io.sluice.datanode.write.collision.Collisions;
+import io.sluice.datanode.write.collision.SentRow;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -29,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * {@code ./sluice mqtt-dry-run}: shows the points that a message would become under the
@@ -106,22 +109,33 @@ public final class MqttDryRun {
     return sources;
   }
 
-  private static boolean report(Payload payload, Settings settings, Consumer<String> out) {
-    if (payload == null) {
+  private static boolean report(Payload parsed, Settings settings, Consumer<String> out) {
+    if (parsed == null) {
       out.accept("The message is ignored.");
       return true;
     }
+    parsed.setMessage(1);
+    Collisions.preview(SentRow.byDevice(parsed.sent()));
+    Payload payload = parsed.admitted();
     print(payload, settings.precision(), out);
     payload
         .noticesAt(WallClock.SYSTEM.nowMs(), settings.precision())
         .forEach(notice -> out.accept("Warning: " + notice));
-    if (payload.problem() != null) {
-      out.accept(
-          (payload.rowCount() == 0 ? "Rejected: " : "Partly rejected: ") + payload.problem());
+    List<String> problems =
+        Stream.concat(
+                Stream.ofNullable(payload.problem()),
+                parsed.sent().stream()
+                    .filter(SentRow::collides)
+                    .limit(1)
+                    .map(row -> row.refusal(settings.precision())))
+            .toList();
+    if (!problems.isEmpty()) {
+      String verdict = payload.rowCount() == 0 ? "Rejected: " : "Partly rejected: ";
+      problems.forEach(problem -> out.accept(verdict + problem));
     } else if (payload.rowCount() == 0) {
       out.accept("The message has no values.");
     }
-    return payload.problem() == null;
+    return problems.isEmpty();
   }
 
   /** Returns null if the message is ignored. */
@@ -179,7 +193,10 @@ public final class MqttDryRun {
 
   private static String point(
       String device, String measurement, long time, TimePrecision precision) {
-    return "%s.%s  %s"
-        .formatted(device, measurement, time == ARRIVAL ? "arrival" : precision.instant(time));
+    Object shown = precision.instant(time);
+    if (time < ARRIVAL + Collisions.MOVES_MAX) {
+      shown = time == ARRIVAL ? "arrival" : "arrival+" + (time - ARRIVAL);
+    }
+    return "%s.%s  %s".formatted(device, measurement, shown);
   }
 }

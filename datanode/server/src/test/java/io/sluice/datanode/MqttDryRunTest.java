@@ -97,11 +97,13 @@ class MqttDryRunTest {
 
   @Test
   void showsAMissingFileReplacedValuesAndRejections() throws Exception {
-    assertThat(run("a/b", "[{\"ts\":1,\"v\":1},{\"ts\":1,\"v\":2}]")).isTrue();
+    assertThat(run("a/b", "m v=1 1700000000\nm v=2 1700000000\nm w=3\nm w=4")).isTrue();
+    assertThat(run("a/b", "[{\"ts\":1700000000,\"v\":1},{\"ts\":1700000000,\"v\":2}]")).isFalse();
     assertThat(run("a/b", "{")).isFalse();
 
     assertThat(out.toString())
         .startsWith("There is no file " + conf.resolve("mqtt-rules.conf"))
-        .contains("DOUBLE  2.0  (replaces a value above)", "Rejected: the payload is neither");
+        .contains("DOUBLE  2.0  (replaces a value above)", "Rejected: the payload is neither")
+        .contains("arrival+1  DOUBLE  4.0", "Partly rejected: the point of root.a.b.v");
   }
 }

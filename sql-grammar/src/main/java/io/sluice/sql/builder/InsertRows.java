@@ -1,5 +1,6 @@
 package io.sluice.sql.builder;
 
+import io.sluice.common.time.DurationSyntax;
 import io.sluice.sql.expression.Literal;
 import io.sluice.sql.grammar.SqlGrammar;
 import io.sluice.sql.grammar.SqlGrammar.InsertColumnContext;
@@ -10,6 +11,8 @@ import io.sluice.sql.time.TimeContext;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.Token;
 
@@ -22,6 +25,7 @@ public final class InsertRows {
   private static final Literal TRUE = new Literal.Bool(true);
   private static final Literal FALSE = new Literal.Bool(false);
   private static final int NO_TIME = -1;
+  private static final Pattern FRACTION = Pattern.compile(":\\d+\\.(\\d+)");
 
   private final TimeContext moment;
   private final List<String> measurements = new ArrayList<>();
@@ -82,7 +86,38 @@ public final class InsertRows {
         values[next++] = literal(literals.get(i));
       }
     }
-    rows.add(new Insert.Row(timeMs, List.of(values)));
+    LiteralContext time = timeIndex == NO_TIME ? null : literals.get(timeIndex);
+    rows.add(new Insert.Row(timeMs, List.of(values), droppedNanos(time), isNow(time)));
+  }
+
+  private static boolean isNow(LiteralContext time) {
+    return time == null
+        || (time instanceof SqlGrammar.TimeLiteralContext literal
+            && literal.DATETIME() == null
+            && literal.DURATION().isEmpty());
+  }
+
+  /** Adds up what the date and the durations of a valid time lose to the precision. */
+  private int droppedNanos(LiteralContext time) {
+    if (time == null || time instanceof SqlGrammar.NumberLiteralContext) {
+      return 0;
+    }
+    int tickNanos = moment.base().precision().instant(1).getNano();
+    Matcher fraction = FRACTION.matcher(time.getText());
+    int dropped =
+        fraction.find()
+            ? Integer.parseInt((fraction.group(1) + "00000000").substring(0, 9)) % tickNanos
+            : 0;
+    if (time instanceof SqlGrammar.TimeLiteralContext literal) {
+      for (int i = 0; i < literal.DURATION().size(); i++) {
+        int sign = literal.sign(i).MINUS() == null ? 1 : -1;
+        for (DurationSyntax.Part part :
+            DurationSyntax.parts(literal.DURATION(i).getText()).orElseThrow()) {
+          dropped += part.varies() ? 0 : sign * (part.length().getNano() % tickNanos);
+        }
+      }
+    }
+    return dropped;
   }
 
   Insert insert(List<String> device, boolean aligned) {

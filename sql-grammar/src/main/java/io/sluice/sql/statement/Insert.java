@@ -15,6 +15,11 @@ import java.util.List;
 public record Insert(
     List<String> device, boolean aligned, List<String> measurements, List<Row> rows, String note)
     implements Statement {
-  /** One row; a row written without a time has the moment of the parse. */
-  public record Row(long timeMs, List<Literal> values) {}
+  /**
+   * One row.
+   *
+   * @param droppedNanos the part of its time that is finer than the precision
+   * @param now whether it has no time or just {@code now()}, and so has the moment of the parse
+   */
+  public record Row(long timeMs, List<Literal> values, int droppedNanos, boolean now) {}
 }

@@ -37,6 +37,7 @@ final class RejectedWrites {
           StatusCode.READ_ONLY,
           StatusCode.WRITE_REJECTED,
           StatusCode.OUT_OF_TTL,
+          StatusCode.POINT_COLLISION,
           StatusCode.SQL_PARSE_ERROR,
           StatusCode.SEMANTIC_ERROR,
           StatusCode.NOT_LOGGED_IN,
@@ -62,6 +63,10 @@ final class RejectedWrites {
     private Recorder(String user, String address) {
       this.user = user;
       this.address = address;
+    }
+
+    String user() {
+      return user;
     }
 
     /**

@@ -4,10 +4,14 @@ import io.sluice.common.memory.HeapBudget;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.rights.Need;
+import io.sluice.datanode.statement.schema.LegalPath;
 import io.sluice.datanode.write.PointWriter;
 import io.sluice.datanode.write.UntypedRow;
 import io.sluice.datanode.write.WriteOutcome;
+import io.sluice.datanode.write.collision.Collisions;
+import io.sluice.datanode.write.collision.SentRow;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.entry.LogEntry;
@@ -256,6 +260,66 @@ public final class SessionWriter {
       return outcomes;
     } catch (StatusException e) {
       throw recorded(device, tablets.size(), e);
+    }
+  }
+
+  /**
+   * Decides which points of some rows may be written: see {@link Collisions#admit}. The caller
+   * passes each row that {@linkplain SentRow#collides collides} to {@link #reportCollision}.
+   *
+   * @param devices as from {@link SentRow#byDevice}
+   */
+  public Collisions.Claims admit(List<? extends List<? extends SentRow>> devices)
+      throws StatusException {
+    try {
+      return authorizeSeries(List.of()).admit(devices, new Permissions());
+    } catch (StatusException e) {
+      throw recorded(null, 1, e);
+    }
+  }
+
+  /** Counts and logs a row that collides, and returns its outcome. */
+  public WriteOutcome reportCollision(SentRow row, TimePrecision precision) {
+    return recorded(row.device(), WriteOutcome.collision(row, precision));
+  }
+
+  /** Keeps a user from claiming the timestamps of series that are not the user's to write. */
+  private final class Permissions implements Collisions.Writer {
+    @Override
+    public String user() {
+      return rejections.user();
+    }
+
+    @Override
+    public List<? extends SentRow> permitted(List<? extends SentRow> rows) throws StatusException {
+      if (mayWrite(rows)) {
+        return rows;
+      }
+      List<SentRow> permitted = new ArrayList<>();
+      for (SentRow row : rows) {
+        if (mayWrite(List.of(row))) {
+          permitted.add(row);
+        }
+      }
+      return permitted;
+    }
+
+    private boolean mayWrite(List<? extends SentRow> rows) throws StatusException {
+      try {
+        String device = LegalPath.of(rows.get(0).device());
+        authorize(rows, row -> new Target(device, row.names().stream()));
+        return true;
+      } catch (StatusException e) {
+        if (e.code() == StatusCode.NO_PERMISSION || e.code() == StatusCode.ILLEGAL_PATH) {
+          return false;
+        }
+        throw e;
+      }
+    }
+
+    @Override
+    public boolean bypasses() {
+      return false;
     }
   }
 

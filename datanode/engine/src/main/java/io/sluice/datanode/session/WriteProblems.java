@@ -94,6 +94,7 @@ public final class WriteProblems {
       case StatusCode.ILLEGAL_PATH -> ": a path is invalid";
       case StatusCode.SERIES_LIMIT -> ": the limit of series is reached";
       case StatusCode.OUT_OF_TTL -> ": they are older than the TTL";
+      case StatusCode.POINT_COLLISION -> ": different readings get the same series and timestamp";
       case StatusCode.WRONG_PASSWORD -> ": the user name or the password is wrong";
       case StatusCode.NO_PERMISSION -> ": the user lacks a privilege";
       case StatusCode.WRITE_REJECTED -> ": the node is overloaded";

@@ -5,10 +5,13 @@ import io.sluice.common.net.RefusalLog;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.datanode.template.TemplateDevices;
+import io.sluice.datanode.write.collision.Collisions;
+import io.sluice.datanode.write.collision.SentRow;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.ApplyResult;
@@ -44,12 +47,15 @@ public final class PointWriter {
   /** Maximum estimated bytes per entry of rows. */
   static final long ENTRY_BYTES_MAX = 1 << 20;
 
+  private static final int COLLISIONS_HEAP_PART = 32;
+
   private final ClusterRegions regions;
   private final DefaultStorage storage;
   private final InferredTypes inferred;
   private final SeriesTypes types;
   private final TemplateDevices templates;
   private final WrittenTimes times;
+  private final Collisions collisions;
   private final TemplateDevices.ExtensionCheck extensionCheck;
   private final Consumer<LogEntry> onStored;
 
@@ -71,6 +77,7 @@ public final class PointWriter {
             new AtomicBoolean(timesChecked),
             new RefusalLog(MonotonicClock.SYSTEM),
             new AtomicReference<>(() -> {}));
+    this.collisions = new Collisions(Runtime.getRuntime().maxMemory() / COLLISIONS_HEAP_PART);
     this.extensionCheck = (template, measurement, created) -> {};
     this.onStored = entry -> {};
   }
@@ -86,6 +93,7 @@ public final class PointWriter {
     this.types = base.types;
     this.templates = base.templates;
     this.times = base.times;
+    this.collisions = base.collisions;
     this.extensionCheck = extensionCheck;
     this.onStored = onStored;
   }
@@ -116,6 +124,22 @@ public final class PointWriter {
   /** Calls the listener once a minute while a client seems to use a coarser unit of timestamps. */
   public void onCoarserUnit(Runnable listener) {
     times.onCoarserUnit().set(listener);
+  }
+
+  /**
+   * Decides which points of some rows may be written: see {@link Collisions#admit}.
+   *
+   * @param devices as from {@link SentRow#byDevice}
+   */
+  public Collisions.Claims admit(
+      List<? extends List<? extends SentRow>> devices, Collisions.Writer writer)
+      throws StatusException {
+    return collisions.admit(devices, writer, new StoredPoints(regions, types));
+  }
+
+  /** Returns the unit of the timestamps. */
+  public TimePrecision precision() {
+    return regions.precision();
   }
 
   /** Encodings and compression of series that a write creates. */

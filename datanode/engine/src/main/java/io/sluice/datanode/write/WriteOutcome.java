@@ -2,6 +2,8 @@ package io.sluice.datanode.write;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimePrecision;
+import io.sluice.datanode.write.collision.SentRow;
 import io.sluice.storage.region.ApplyResult;
 
 /**
@@ -40,6 +42,11 @@ public record WriteOutcome(int code, String text, boolean again) {
 
   public static WriteOutcome refused(StatusException cause) {
     return new WriteOutcome(outward(cause.code()), cause.getMessage(), false);
+  }
+
+  /** Returns the outcome of a row that {@linkplain SentRow#collides collides}. */
+  public static WriteOutcome collision(SentRow row, TimePrecision precision) {
+    return new WriteOutcome(StatusCode.POINT_COLLISION, row.refusal(precision), false);
   }
 
   public static WriteOutcome of(ApplyResult result) {

@@ -111,8 +111,7 @@ final class FieldSet {
   private TSDataType parseString() throws MalformedLineException {
     int from = in.position();
     if (!in.skipString()) {
-      throw in.malformed(
-          from - 1, in.position(), "has no closing quote, so no later line was read");
+      throw in.malformed(from - 1, in.position(), "has no closing quote");
     }
     LineParser.checkLength(in.position() - from);
     if (texts == null || count >= texts.length) {
@@ -152,8 +151,11 @@ final class FieldSet {
       return expected;
     }
     List<String> names = new ArrayList<>(count);
+    long spelling = 0;
     for (int i = 0; i < count; i++) {
-      names.add(LinePaths.node(in.unescape(keys[2 * i], keys[2 * i + 1], ",= ")));
+      String sent = in.unescape(keys[2 * i], keys[2 * i + 1], ",= ");
+      names.add(LinePaths.node(sent));
+      spelling += LineParser.spelling(sent);
     }
     Set<String> distinct = new HashSet<>();
     for (String name : names) {
@@ -162,7 +164,7 @@ final class FieldSet {
       }
     }
     return new Layout(
-        new Line.Fields(names, List.of(Arrays.copyOf(types, count))),
+        new Line.Fields(names, List.of(Arrays.copyOf(types, count)), spelling),
         Arrays.copyOf(keys, 2 * count));
   }
 

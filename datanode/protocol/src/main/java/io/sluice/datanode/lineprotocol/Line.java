@@ -1,26 +1,24 @@
 package io.sluice.datanode.lineprotocol;
 
 import io.sluice.datanode.session.TypedRow;
+import io.sluice.datanode.write.collision.Origin;
+import io.sluice.datanode.write.collision.SentRow;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.utils.Binary;
 
 /** One parsed line. The arrays have one element for each field and are never changed. */
-final class Line {
+final class Line extends SentRow {
   /**
    * The names, as nodes of a path, and the types of the fields. Similar lines share an instance.
+   *
+   * @param spelling as in {@link Origin}
    */
-  record Fields(List<String> names, List<TSDataType> types) {}
+  record Fields(List<String> names, List<TSDataType> types, long spelling) {}
 
   /** The position in the text, from 1. */
   final int number;
-
-  final String device;
-  final long time;
-
-  /** The part of the timestamp that is not stored. */
-  final int droppedNanos;
 
   final Fields fields;
 
@@ -35,25 +33,32 @@ final class Line {
       String device,
       long time,
       int droppedNanos,
+      Origin origin,
       Fields fields,
       long[] numbers,
       Binary[] texts) {
+    super(device, time, droppedNanos, fields.names(), origin);
     this.number = number;
-    this.device = device;
-    this.time = time;
-    this.droppedNanos = droppedNanos;
     this.fields = fields;
     this.numbers = numbers;
     this.texts = texts;
   }
 
+  /** Returns the fields that are not refused. */
   TypedRow toRow() {
     Object[] values = new Object[numbers.length];
     Arrays.setAll(values, this::value);
-    return new TypedRow(device, false, time, fields.names(), fields.types(), Arrays.asList(values));
+    return new TypedRow(
+        device(),
+        false,
+        time(),
+        accepted(names(), names()),
+        accepted(names(), fields.types()),
+        accepted(names(), Arrays.asList(values)));
   }
 
-  private Object value(int field) {
+  @Override
+  protected Object value(int field) {
     return switch (fields.types().get(field)) {
       case DOUBLE -> Double.longBitsToDouble(numbers[field]);
       case INT64 -> numbers[field];

@@ -39,8 +39,8 @@ final class LineOutcomes {
     return fatal != null;
   }
 
-  LineReport report(int collisions, boolean restUnread) {
-    return new LineReport(stopped() ? fatal : summary(restUnread), written, collisions);
+  LineReport report(boolean restUnread) {
+    return new LineReport(stopped() ? fatal : summary(restUnread), written);
   }
 
   /** Telegraf recognizes the words "partial write" and does not send such a text again. */

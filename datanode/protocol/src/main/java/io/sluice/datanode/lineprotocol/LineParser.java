@@ -4,6 +4,7 @@ import io.sluice.common.net.LogText;
 import io.sluice.common.path.InvisibleCharacters;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.lineprotocol.LineScanner.MalformedLineException;
+import io.sluice.datanode.write.collision.Origin;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.temporal.ChronoField;
@@ -45,6 +46,12 @@ final class LineParser {
   private int lineNumber = 1;
   private int malformedRun;
 
+  /** As in {@link Origin}. */
+  private long topic;
+
+  /** Of the names that {@link #parsePath} has last read. */
+  private long spelling;
+
   /** Receives the lines that cannot be parsed. */
   @FunctionalInterface
   interface Errors {
@@ -53,10 +60,12 @@ final class LineParser {
 
   private static final class Device {
     final String path;
+    final long spelling;
     FieldSet.Layout layout;
 
-    Device(String path, FieldSet.Layout layout) {
+    Device(String path, long spelling, FieldSet.Layout layout) {
       this.path = path;
+      this.spelling = spelling;
       this.layout = layout;
     }
   }
@@ -88,6 +97,11 @@ final class LineParser {
   /** Leaves out fields such as {@code t=nan}, for which InfluxDB rejects the whole line. */
   void skipFailedReadings(Runnable listener) {
     fields.skipFailedReadings(listener);
+  }
+
+  /** Tells that the prefix was made from a topic, which other topics may share. */
+  void setTopic(String name) {
+    topic = Origin.hash(name);
   }
 
   /** Returns the next valid lines; none at the end of the text. */
@@ -127,10 +141,11 @@ final class LineParser {
   private Line parseOrSkip() {
     int start = in.position();
     Line line = null;
+    String problem = null;
     try {
       line = parseLine();
     } catch (MalformedLineException e) {
-      errors.malformed(lineNumber, e.getMessage());
+      problem = e.getMessage();
       int reached = in.position();
       in.moveTo(start);
       in.skipLine();
@@ -139,8 +154,16 @@ final class LineParser {
         in.skipComment();
       }
     }
+    int first = lineNumber;
     if (line == null || line.texts != null) {
       lineNumber += in.lineBreaks(start, in.position());
+    }
+    if (line == null) {
+      errors.malformed(
+          first,
+          lineNumber == first
+              ? problem
+              : problem + ". Because of its quotes, no line up to " + lineNumber + " was read");
     }
     return line;
   }
@@ -158,7 +181,8 @@ final class LineParser {
     in.skipBlanks();
     long time;
     int droppedNanos = 0;
-    if (in.peek() != '\n' && in.position() > fieldsEnd) {
+    boolean timed = in.peek() != '\n' && in.position() > fieldsEnd;
+    if (timed) {
       int from = in.position();
       in.skipValue();
       long timestamp = in.integer(from, in.position());
@@ -188,9 +212,16 @@ final class LineParser {
         device.path,
         time,
         droppedNanos,
+        origin(timed, device.spelling + device.layout.fields.spelling()),
         device.layout.fields,
         fields.numbers(),
         fields.texts());
+  }
+
+  private Origin origin(boolean timed, long spelled) {
+    return timed && spelled == 0 && topic == 0
+        ? Origin.NAMED
+        : new Origin(!timed, spelled, topic, /* distinct= */ false);
   }
 
   /** Only in nanoseconds can a plausible date be out of range. */
@@ -206,7 +237,8 @@ final class LineParser {
     Device device = devices.get(key);
     lastLayout = fields.layout(device == null ? lastLayout : device.layout);
     if (device == null) {
-      device = new Device(parsePath(from, to), lastLayout);
+      String path = parsePath(from, to);
+      device = new Device(path, spelling, lastLayout);
       devices.put(key, device);
     }
     device.layout = lastLayout;
@@ -219,6 +251,7 @@ final class LineParser {
           "its measurement and tags exceed the limit of " + SERIES_KEY_BYTES_MAX + " bytes");
     }
     in.moveTo(from);
+    spelling = 0;
     String measurement = parseName(',', ", ");
     if (measurement.isEmpty()) {
       throw in.malformed(from, to, "has no measurement");
@@ -241,7 +274,14 @@ final class LineParser {
   private String parseName(char end, String escapable) throws MalformedLineException {
     int from = in.position();
     in.skipName(end, ',');
-    return InvisibleCharacters.removeFrom(in.unescape(from, in.position(), escapable));
+    String sent = in.unescape(from, in.position(), escapable);
+    spelling += spelling(sent);
+    return InvisibleCharacters.removeFrom(sent);
+  }
+
+  /** Returns what a name adds to the spelling of its line: 0 unless it loses characters. */
+  static long spelling(String sent) {
+    return InvisibleCharacters.removeFrom(sent).equals(sent) ? 0 : Origin.hash(sent);
   }
 
   static void checkLength(int bytes) throws MalformedLineException {

@@ -9,7 +9,5 @@ import io.sluice.datanode.write.WriteOutcome;
  *     WriteOutcome#worthRetrying} is true, the sender should send the whole text again later.
  *     Otherwise the text names the first rejected lines, and sending them again would not help.
  * @param written the number of lines that are durable
- * @param collisions the number of points that replaced another point after their timestamps were
- *     rounded
  */
-public record LineReport(WriteOutcome outcome, int written, int collisions) {}
+public record LineReport(WriteOutcome outcome, int written) {}

@@ -13,13 +13,17 @@ final class LineTablets {
 
   private LineTablets() {}
 
-  /** Returns whether there are enough lines, with equal fields and ascending timestamps. */
+  /**
+   * Returns whether there are enough lines, with equal fields, ascending timestamps and no refused
+   * field.
+   */
   static boolean suits(List<Line> lines) {
-    boolean suits = lines.size() >= ROWS_MIN;
+    boolean suits = lines.size() >= ROWS_MIN && !lines.get(0).collides();
     for (int i = 1; suits && i < lines.size(); i++) {
       Line previous = lines.get(i - 1);
       Line line = lines.get(i);
-      suits = line.time > previous.time && line.fields.equals(previous.fields);
+      suits =
+          line.time() > previous.time() && !line.collides() && line.fields.equals(previous.fields);
     }
     return suits;
   }
@@ -28,7 +32,7 @@ final class LineTablets {
     Line first = lines.get(0);
     List<TSDataType> types = first.fields.types();
     ByteBuffer times = ByteBuffer.allocate(lines.size() * Long.BYTES);
-    lines.forEach(line -> times.putLong(line.time));
+    lines.forEach(line -> times.putLong(line.time()));
     int bytes = 0;
     for (int field = 0; field < types.size(); field++) {
       bytes += columnBytes(lines, field, types.get(field));
@@ -47,7 +51,7 @@ final class LineTablets {
       }
     }
     return new Tablet(
-        first.device,
+        first.device(),
         false,
         first.fields.names(),
         types,

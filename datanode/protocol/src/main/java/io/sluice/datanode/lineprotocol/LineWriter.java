@@ -13,10 +13,10 @@ import io.sluice.common.time.WallClock;
 import io.sluice.datanode.session.SessionWriter;
 import io.sluice.datanode.session.TypedRow;
 import io.sluice.datanode.write.WriteOutcome;
+import io.sluice.datanode.write.collision.Collisions;
+import io.sluice.datanode.write.collision.SentRow;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -29,9 +29,7 @@ public final class LineWriter {
 
   private static final int LOGGED_CHARS_MAX = 200;
 
-  private final Collisions collisions = new Collisions();
   private final Counter writtenLines;
-  private final Counter collidedPoints;
   private final TimePrecision stored;
   private final WallClock wallClock;
   private final RefusalLog logged;
@@ -42,11 +40,6 @@ public final class LineWriter {
     this.writtenLines =
         Counter.builder("sluice.line.protocol.lines")
             .description("Lines of line protocol that were written")
-            .register(registry);
-    this.collidedPoints =
-        Counter.builder("sluice.line.protocol.collisions")
-            .description(
-                "Points that replaced another when timestamps were cut to " + stored.plural())
             .register(registry);
     this.stored = stored;
     this.wallClock = wallClock;
@@ -60,7 +53,7 @@ public final class LineWriter {
 
   /**
    * Writes the first {@code length} bytes of {@code text}, and blocks until they are durable.
-   * Rejections and collisions are counted and logged.
+   * Rejections are counted and logged.
    *
    * @param prefix the path below which the lines are stored, as from {@link LinePaths#prefix}
    */
@@ -82,33 +75,32 @@ public final class LineWriter {
                   new WriteOutcome(code, "line " + number + ": " + problem, false));
               outcomes.add(number, new WriteOutcome(code, problem, false));
             });
-    int collided = 0;
     while (!outcomes.stopped()) {
-      List<List<Line>> devices = byDevice(parser.nextBatch());
+      List<List<Line>> devices = SentRow.byDevice(parser.nextBatch());
       if (devices.isEmpty()) {
         break;
       }
-      try {
+      try (Collisions.Claims unused = writer.admit(devices)) {
         writeBatch(writer, devices, outcomes);
       } catch (StatusException e) {
         outcomes.stop(WriteOutcome.refused(e));
       }
       warnOfImplausibleTimes(writer, devices, stored.toMs(now));
-      collided += outcomes.stopped() ? 0 : countCollisions(devices);
     }
-    LineReport report = outcomes.report(collided, parser.gaveUp());
+    LineReport report = outcomes.report(parser.gaveUp());
     writtenLines.increment(report.written());
     return report;
   }
 
   /**
    * Parses a text without writing it, for a caller that writes many short texts together.
-   * Collisions are counted and logged.
    *
+   * @param topic from which the prefix was made
    * @param defaultTime asked for each line that has no timestamp
    */
   public LineRows parse(
       String prefix,
+      String topic,
       Precision precision,
       byte[] text,
       LongSupplier defaultTime,
@@ -128,28 +120,27 @@ public final class LineWriter {
               }
             });
     parser.skipFailedReadings(() -> notices.accept(FailedReadings.NOTICE));
+    parser.setTopic(topic);
     List<TypedRow> rows = new ArrayList<>();
+    List<SentRow> sent = new ArrayList<>();
     for (List<Line> lines = parser.nextBatch(); !lines.isEmpty(); lines = parser.nextBatch()) {
-      countCollisions(byDevice(lines));
+      sent.addAll(lines);
       lines.forEach(line -> rows.add(line.toRow()));
     }
-    return new LineRows(rows, problems.isEmpty() ? null : problems.get(0));
+    return new LineRows(rows, sent, problems.isEmpty() ? null : problems.get(0));
   }
 
-  private static List<List<Line>> byDevice(List<Line> lines) {
-    Map<String, List<Line>> devices = new LinkedHashMap<>();
-    for (Line line : lines) {
-      devices.computeIfAbsent(line.device, device -> new ArrayList<>()).add(line);
-    }
-    return List.copyOf(devices.values());
-  }
-
-  private static void writeBatch(
-      SessionWriter writer, List<List<Line>> devices, LineOutcomes outcomes)
+  private void writeBatch(SessionWriter writer, List<List<Line>> devices, LineOutcomes outcomes)
       throws StatusException {
     List<List<Line>> tablets = new ArrayList<>();
     List<Line> rows = new ArrayList<>();
     for (List<Line> lines : devices) {
+      for (Line line : lines) {
+        if (line.isRefused()) {
+          outcomes.add(line.number, writer.reportCollision(line, stored));
+        }
+      }
+      lines.removeIf(Line::isRefused);
       if (LineTablets.suits(lines)) {
         tablets.add(lines);
       } else {
@@ -171,7 +162,11 @@ public final class LineWriter {
       List<WriteOutcome> written =
           writer.writeRowsConverting(rows.size(), i -> rows.get(i).toRow());
       for (int i = 0; i < rows.size(); i++) {
-        outcomes.add(rows.get(i).number, written.get(i));
+        Line line = rows.get(i);
+        WriteOutcome outcome = written.get(i);
+        outcomes.add(
+            line.number,
+            outcome.done() && line.collides() ? writer.reportCollision(line, stored) : outcome);
       }
     }
   }
@@ -179,35 +174,18 @@ public final class LineWriter {
   private void warnOfImplausibleTimes(SessionWriter writer, List<List<Line>> devices, long nowMs) {
     for (List<Line> lines : devices) {
       for (Line line : lines) {
-        Optional<String> cause = ImplausibleTimes.check(stored.toMs(line.time), nowMs);
+        Optional<String> cause = ImplausibleTimes.check(stored.toMs(line.time()), nowMs);
         if (cause.isPresent()) {
           writer.reportImplausibleTime(cause.get());
           if (logged.isNews("time")) {
             LOG.warn(
                 "Line protocol for {}: {}. Without the parameter precision, timestamps are nanoseconds. (logged at most once a minute)",
-                LogText.sanitize(line.device, LOGGED_CHARS_MAX),
+                LogText.sanitize(line.device(), LOGGED_CHARS_MAX),
                 cause.get());
           }
           return;
         }
       }
     }
-  }
-
-  private int countCollisions(List<List<Line>> devices) {
-    int total = 0;
-    for (List<Line> lines : devices) {
-      int count = collisions.count(lines);
-      if (count > 0 && logged.isNews("collision")) {
-        LOG.warn(
-            "{} points of {} replaced other points, because their timestamps are equal in {}, the precision of this cluster. Add a tag that tells them apart, or send fewer points. (logged at most once a minute; sluice_line_protocol_collisions_total counts all)",
-            count,
-            LogText.sanitize(lines.get(0).device, LOGGED_CHARS_MAX),
-            stored.plural());
-      }
-      total += count;
-    }
-    collidedPoints.increment(total);
-    return total;
   }
 }

@@ -3,6 +3,7 @@ package io.sluice.datanode.mqtt;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.WallClock;
 import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Assigns timestamps to messages that contain none. The timestamps of one topic increase strictly,
@@ -27,6 +28,7 @@ final class ArrivalClock {
   private final WallClock clock;
   private final TimePrecision precision;
   private final long[] last = new long[SLOTS];
+  private final AtomicLong arrivals = new AtomicLong();
   private long latestReading;
 
   ArrivalClock(WallClock clock, TimePrecision precision) {
@@ -64,6 +66,9 @@ final class ArrivalClock {
 
   /** The arrival of one message. Retries and redeliveries share it, which makes them idempotent. */
   final class Arrival {
+    /** Positive, and different for each arrival. */
+    final long number = arrivals.incrementAndGet();
+
     private final long received;
 
     /** Zero until it is needed. */

@@ -167,11 +167,8 @@ final class ClientConnection extends MqttConnection {
   @Override
   public void completed(Message message, MessageOutcome outcome, boolean last) {
     WriteOutcome write = outcome.write();
-    if (replies.hasReasons() && (!write.done() || outcome.warning() != null)) {
-      acknowledge(
-          message,
-          ClientReplies.reasonCode(write),
-          replies.reason(write.done() ? "Stored, but " + outcome.warning() : write.text()));
+    if (replies.hasReasons() && !write.done()) {
+      acknowledge(message, ClientReplies.reasonCode(write), replies.reason(write.text()));
     } else if (!write.done()
         && last
         && outcome.repeatable()

@@ -128,7 +128,7 @@ final class ClientReplies {
         .build();
   }
 
-  /** Returns the reason code for a message that was rejected or has a warning. */
+  /** Returns the reason code for a message that was rejected. */
   static byte reasonCode(WriteOutcome rejection) {
     PubAck reason =
         switch (rejection.code()) {

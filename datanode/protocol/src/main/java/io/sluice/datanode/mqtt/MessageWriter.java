@@ -19,6 +19,8 @@ import io.sluice.datanode.session.SessionWriter;
 import io.sluice.datanode.session.TextRow;
 import io.sluice.datanode.session.TypedRow;
 import io.sluice.datanode.write.WriteOutcome;
+import io.sluice.datanode.write.collision.Collisions;
+import io.sluice.datanode.write.collision.SentRow;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -72,17 +74,7 @@ final class MessageWriter {
       for (Message message : batch) {
         parsed.add(parse(message, edgeNodes, lease));
       }
-      List<WriteOutcome> written = new ArrayList<>(batch.size());
-      for (List<Payload> run : runs(parsed.stream().map(Parsed::rows).toList())) {
-        written.addAll(writeTogether(run));
-      }
-      for (int i = 0; i < parsed.size(); i++) {
-        if (parsed.get(i).effect() != null && written.get(i).code() == StatusCode.METADATA_ERROR) {
-          written.set(
-              i,
-              WriteQueue.worst(List.of(written.get(i), markRejectedValues(parsed.get(i).rows()))));
-        }
-      }
+      List<WriteOutcome> written = writeAdmitted(parsed);
       int done = (int) written.stream().takeWhile(WriteQueue::isFinal).count();
       if (edgeNodes != null) {
         edgeNodes.commit(
@@ -110,6 +102,41 @@ final class MessageWriter {
     }
   }
 
+  /** Writes the points that do not collide, and returns an outcome for each message. */
+  private List<WriteOutcome> writeAdmitted(List<Parsed> parsed) throws StatusException {
+    List<SentRow> sent = new ArrayList<>();
+    for (Parsed one : parsed) {
+      one.rows().setMessage(one.message().arrival.number);
+      sent.addAll(one.rows().sent());
+    }
+    List<WriteOutcome> written = new ArrayList<>(parsed.size());
+    try (Collisions.Claims unused = writer.admit(SentRow.byDevice(sent))) {
+      List<Payload> payloads = parsed.stream().map(one -> one.rows().admitted()).toList();
+      for (List<Payload> run : runs(payloads)) {
+        written.addAll(writeTogether(run));
+      }
+      for (int i = 0; i < parsed.size(); i++) {
+        if (parsed.get(i).effect() != null && written.get(i).code() == StatusCode.METADATA_ERROR) {
+          written.set(
+              i, WriteQueue.worst(List.of(written.get(i), markRejectedValues(payloads.get(i)))));
+        }
+      }
+    }
+    return written;
+  }
+
+  /** Counts the rows that collide, and returns the outcome of the first. */
+  private WriteOutcome reportCollisions(Payload payload) {
+    WriteOutcome first = WriteOutcome.DONE;
+    for (SentRow row : payload.sent()) {
+      if (row.collides()) {
+        WriteOutcome outcome = writer.reportCollision(row, context.parser().precision());
+        first = first.done() ? outcome : first;
+      }
+    }
+    return first;
+  }
+
   /** The quality of a Sparkplug value is stored even if the value is not. */
   private WriteOutcome markRejectedValues(Payload payload) {
     try {
@@ -130,7 +157,8 @@ final class MessageWriter {
     }
     Message message = parsed.message();
     Payload payload = parsed.payload();
-    if (written.done() && payload.problem() == null) {
+    WriteOutcome collision = reportCollisions(payload);
+    if (written.done() && collision.done() && payload.problem() == null) {
       context.retained().stored(message, parsed.retained());
     }
     String notice = parsed.effect() == null ? null : parsed.effect().notice();
@@ -141,10 +169,12 @@ final class MessageWriter {
         payload.rowCount() == 0
             || written.code() == StatusCode.NO_PERMISSION
             || (!written.done() && payload.valueCount() == 1);
-    String replaced = storedNothing ? null : context.replaced().count(payload);
     for (String cause :
         Arrays.asList(
-            payload.problem(), written.done() ? null : written.text(), replaced, notice)) {
+            payload.problem(),
+            written.done() ? null : written.text(),
+            collision.done() ? null : collision.text(),
+            notice)) {
       if (cause != null) {
         context.log().warn(message.topic, cause);
       }
@@ -159,8 +189,9 @@ final class MessageWriter {
       doubts.forEach(cause -> context.log().warn(message.topic, cause));
     }
     return new MessageOutcome(
-        payload.problem() == null ? written : reject(message, payload.problem()),
-        replaced,
+        payload.problem() == null
+            ? WriteQueue.worst(List.of(written, collision))
+            : reject(message, payload.problem()),
         storedNothing || !message.arrival.isAssigned(),
         false);
   }

@@ -26,7 +26,6 @@ record MqttContext(
     InFlightBytes budget,
     ArrivalClock arrivals,
     Redeliveries redeliveries,
-    ReplacedReadings replaced,
     TopicLog log,
     MqttMetrics metrics,
     MonotonicClock clock,

@@ -31,12 +31,6 @@ record MqttMetrics(MeterRegistry registry) {
         .register(registry);
   }
 
-  Counter replacedPoints() {
-    return Counter.builder("sluice.mqtt.replaced.points")
-        .description("Values of MQTT messages that replaced another with the same timestamp")
-        .register(registry);
-  }
-
   Counter doubtfulMessages() {
     return Counter.builder("sluice.mqtt.doubtful.messages")
         .description(

@@ -60,7 +60,6 @@ public final class MqttService {
             new InFlightBytes(options.budgetBytes()),
             new ArrivalClock(wallClock, parser.precision()),
             new Redeliveries(),
-            new ReplacedReadings(metrics.replacedPoints()),
             new TopicLog(clock),
             metrics,
             clock,

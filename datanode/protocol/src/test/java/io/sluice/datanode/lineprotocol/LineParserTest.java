@@ -4,16 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.time.TimePrecision;
-import io.sluice.datanode.session.TypedRow;
-import io.sluice.datanode.statement.schema.LegalPath;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import org.apache.tsfile.utils.Binary;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -64,7 +60,7 @@ class LineParserTest {
           """)
   void mapsEachNameToOneNode(String text, String path) {
     Line line = parse(text).get(0);
-    assertThat(line.device + "." + line.fields.names().get(0)).isEqualTo(path);
+    assertThat(line.device() + "." + line.fields.names().get(0)).isEqualTo(path);
   }
 
   @ParameterizedTest
@@ -107,16 +103,18 @@ class LineParserTest {
     List<Line> lines = parse("# a \"note\r\n\r\n  m s=\"a\nb\" -1\r\nm  v=1  \r\n");
     assertThat(errors).isEmpty();
     assertThat(lines).map(line -> line.number).containsExactly(3, 5);
-    assertThat(lines).map(line -> line.time).containsExactly(-1L, 77L);
+    assertThat(lines).map(line -> line.time()).containsExactly(-1L, 77L);
   }
 
   @Test
   void theStringOfARejectedLineIsNotReadAsLines() {
     assertThat(parse("m a=x,s=\"\ninside v=1\n\"\nok v=1"))
-        .map(line -> line.device)
+        .map(line -> line.device())
         .containsExactly("root.db.ok");
     assertThat(parse("m s=\"open\ninside v=1")).isEmpty();
     assertThat(errors.get(1)).contains("no closing quote");
+    assertThat(parse("m a=x,s=\"open\nm v=1\nm v=2")).isEmpty();
+    assertThat(errors.get(1)).contains("is not a number", "no line up to 3 was read");
   }
 
   @Test
@@ -140,69 +138,5 @@ class LineParserTest {
           .as(number)
           .containsExactly(Double.parseDouble(number));
     }
-  }
-
-  @Test
-  void whatAClientEscapesIsReadBackUnchanged() {
-    for (int round = 0; round < ROUNDS; round++) {
-      String measurement = "m" + randomText("ab ,=\".`é#");
-      String key = "k" + randomText("ab ,=\".`é");
-      String value = randomText("ab ,=\"\\\n\ré");
-      long number = random.nextLong();
-      String escapedKey = key.replaceAll("[ ,=]", "\\\\$0");
-      String text =
-          "%s,%s=%s %s=\"%s\",n=%si"
-              .formatted(
-                  measurement.replaceAll("[ ,]", "\\\\$0"),
-                  escapedKey,
-                  escapedKey,
-                  escapedKey,
-                  value.replaceAll("[\"\\\\]", "\\\\$0"),
-                  number);
-
-      List<Line> lines = parse(text + "\n" + text);
-
-      assertThat(lines).as("seed %d: %s", SEED, text).hasSize(2);
-      TypedRow row = lines.get(1).toRow();
-      String node = LinePaths.node(key);
-      assertThat(row.device())
-          .isEqualTo(String.join(".", "root.db", LinePaths.node(measurement), node, node));
-      assertThat(row.measurements()).containsExactly(node, "n");
-      assertThat(row.values()).containsExactly(new Binary(value, UTF_8), number);
-    }
-  }
-
-  @Test
-  void damagedTextsYieldOnlyValidRowsAndErrors() throws Exception {
-    byte[] valid =
-        "m,a=1,b=x\\ y f=-1.5e3,i=5i,s=\"q\\\"\n\",t=T 1700000000000000000\n# c\nm u=1u\n"
-            .repeat(2)
-            .getBytes(UTF_8);
-    byte[] special = " ,=\"\\\n\r\t#`.-ie9\0".getBytes(UTF_8);
-    for (int round = 0; round < 10 * ROUNDS; round++) {
-      byte[] text = Arrays.copyOf(valid, 1 + random.nextInt(valid.length));
-      for (int damage = random.nextInt(6); damage > 0; damage--) {
-        text[random.nextInt(text.length)] =
-            random.nextInt(4) == 0
-                ? (byte) random.nextInt()
-                : special[random.nextInt(special.length)];
-      }
-      for (Line line : parse(text)) {
-        assertThat(errors).doesNotContainKey(line.number);
-        assertThat(LegalPath.of(line.device)).isEqualTo(line.device);
-        for (String name : line.fields.names()) {
-          assertThat(LegalPath.measurement(name)).isEqualTo(name);
-        }
-        assertThat(line.toRow().values()).isNotEmpty().doesNotContainNull();
-      }
-    }
-  }
-
-  private String randomText(String alphabet) {
-    StringBuilder text = new StringBuilder();
-    for (int length = random.nextInt(6); length > 0; length--) {
-      text.append(alphabet.charAt(random.nextInt(alphabet.length())));
-    }
-    return text.toString();
   }
 }

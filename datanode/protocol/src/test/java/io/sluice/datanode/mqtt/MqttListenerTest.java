@@ -28,6 +28,7 @@ import io.netty.handler.codec.mqtt.MqttSubAckMessage;
 import io.netty.handler.codec.mqtt.MqttVersion;
 import io.sluice.common.rights.Privilege;
 import io.sluice.common.status.StatusCode;
+import io.sluice.datanode.mqtt.rule.Rules;
 import io.sluice.datanode.routing.FakeRegionAccess;
 import io.sluice.datanode.rpc.PortSecurity;
 import io.sluice.datanode.session.Sessions;
@@ -418,20 +419,97 @@ class MqttListenerTest extends MqttFixture {
     assertThat(messages("rejected")).isEqualTo(2);
   }
 
-  @Test
-  void readingsThatReplaceEachOtherAreCountedAndReported() throws Exception {
-    MqttPeer client = client(MQTT_5);
-    client.send(message(1, 1, "plant", "[{\"ts\":5,\"t\":1},{\"ts\":5,\"t\":2}]"));
-    client.send(
-        message(1, 2, "plant", "{\"ts\":5,\"t\":2,\"u\":1}"),
-        message(1, 3, "plant", "{\"ts\":5,\"u\":2}"));
+  /** Returns the reason of the rejection, or null. Single quotes stand for double quotes. */
+  private static String publish(MqttPeer client, String topic, String payload) throws Exception {
+    client.send(message(1, 1, topic, payload.replace('\'', '"')));
+    var reply = client.expect(PUBACK, 1);
+    return reply.reasonCode() == 0 ? null : reason(reply.properties());
+  }
 
-    assertThat(reason(client.expect(PUBACK, 1).properties()))
-        .contains("Stored, but 1 values replaced", "root.plant.t");
-    assertThat(client.expect(PUBACK, 2).reasonCode()).isZero();
-    assertThat(client.expect(PUBACK, 3).reasonCode()).isEqualTo((byte) 0x83);
-    assertThat(count("sluice.mqtt.replaced.points")).isEqualTo(2);
-    assertThat(messages("stored")).isEqualTo(3);
+  @Test
+  void aReadingIsReplacedOnlyByOneWithItsOwnTimeAndTopic() throws Exception {
+    MqttPeer client = client(MQTT_5);
+
+    assertThat(publish(client, "plant", "[{'ts':1700000000,'t':1},{'ts':1700000000,'t':2,'u':2}]"))
+        .contains("root.plant.t", "its message has another value", "{tag}");
+    assertThat(publish(client, "plant", "{'ts':1700000000,'u':3}")).isNull();
+    assertThat(publish(client, "/plant", "{'ts':1700000000,'u':3}")).isNull();
+    assertThat(publish(client, "plant/", "{'ts':1700000000,'u':4}")).contains("another topic");
+
+    assertThat(points("root.plant", "t")).containsExactly("0=1.0");
+    assertThat(points("root.plant", "u")).containsExactly("0=3.0");
+    assertThat(count("sluice.writes.rejected", "code", "690")).isEqualTo(2);
+    assertThat(messages("rejected")).isEqualTo(2);
+  }
+
+  @Test
+  void theValuesOfTwoTagsDoNotReplaceEachOther() throws Exception {
+    MqttPeer client = client(MQTT_5);
+    String reading = "{'ts':1700000000,'tag':'%s','value':%d}";
+
+    assertThat(publish(client, "plant", reading.formatted("flow", 1))).isNull();
+    assertThat(publish(client, "plant", reading.formatted("flow", 2))).isNull();
+    assertThat(publish(client, "plant", reading.formatted("level", 3))).contains("{tag}");
+
+    assertThat(points("root.plant", "value")).containsExactly("0=2.0");
+  }
+
+  @Test
+  void everyFormatRefusesATimeThatRoundingWouldMerge() throws Exception {
+    MqttPeer client = client(MQTT_5);
+    List<String> formats =
+        List.of(
+            "{'ts':1700000000.000%1$d,'m':{'%2$s':%1$d}}",
+            "{'ts':'2023-11-14T22:13:20.000%1$dZ','m':{'%2$s':%1$d}}",
+            "m %2$s=%1$d 1700000000000%1$d00",
+            "{'device':'root.plant.m','timestamp':1700000000000.%1$d,'measurements':['%2$s'],'values':[%1$d.0]}");
+    for (String format : formats) {
+      String name = "s" + formats.indexOf(format);
+
+      assertThat(publish(client, "plant", format.formatted(2, name))).isNull();
+      assertThat(publish(client, "plant", format.formatted(5, name))).contains("milliseconds");
+      assertThat(publish(client, "plant", format.formatted(2, name))).isNull();
+      assertThat(points("root.plant.m", name)).as(format).containsExactly("0=2.0");
+    }
+  }
+
+  @Test
+  void aSkippedLocalTimeDoesNotShareThePointOfTheNextHour() throws Exception {
+    rules = Rules.parse("[plant]\ntime_zone = Europe/Berlin");
+    MqttPeer client = client(MQTT_5);
+
+    assertThat(publish(client, "plant", "{'time':'2023-03-26T02:30:00','t':1}")).isNull();
+    assertThat(publish(client, "plant", "{'time':'2023-03-26T03:30:00','t':2}"))
+        .contains("daylight saving");
+  }
+
+  @Test
+  void readingsWithoutTimestampsAreAllStoredOnceWhateverTheirTopics() throws Exception {
+    MqttPeer client = client(MQTT_5);
+    publish(client, "plant/t", "1");
+    region("root.plant").answerNext(NO_LEADER);
+
+    assertThat(publish(client, "plant", "[{'time':12.5,'t':2},{'time':12.5,'t':3}]")).isNull();
+    assertThat(publish(client, "plant//t", "4")).isNull();
+
+    assertThat(points("root.plant", "t")).containsExactly("0=1.0", "1=2.0", "2=3.0", "3=4.0");
+    assertThat(points("root.plant", "`time`")).containsExactly("1=12.5", "2=12.5");
+  }
+
+  @Test
+  void anOldClientThatRepeatsACollisionLearnsOfItOnceAndGoesOn() throws Exception {
+    String tags = "[{\"ts\":1700000000,\"t\":1},{\"ts\":1700000000,\"t\":2}]";
+    MqttPeer first = persistentClient();
+    first.send(message(1, 1, "plant", tags));
+    first.expectClosed();
+
+    MqttPeer second = persistentClient();
+    second.send(duplicate(1, 1, "plant", tags));
+    second.expect(PUBACK, 1);
+    second.send(message(1, 2, "plant", "{\"ts\":1700000001,\"t\":3}"));
+    second.expect(PUBACK, 2);
+
+    assertThat(points("root.plant", "t")).containsExactly("0=1.0", "1000=3.0");
   }
 
   @Test

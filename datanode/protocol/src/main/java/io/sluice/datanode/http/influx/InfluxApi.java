@@ -28,8 +28,6 @@ public final class InfluxApi {
    */
   private static final String VERSION = "1.8.10-sluice";
 
-  private static final String COLLISIONS_HEADER = "X-Sluice-Collided-Points";
-
   private final LineWriter lines;
 
   /** Creates the API. */
@@ -126,10 +124,7 @@ public final class InfluxApi {
     if (!report.outcome().done()) {
       throw HttpException.of(report.outcome());
     }
-    Response response = withVersion(Response.empty(HttpResponseStatus.NO_CONTENT));
-    return report.collisions() == 0
-        ? response
-        : response.with(COLLISIONS_HEADER, Integer.toString(report.collisions()));
+    return withVersion(Response.empty(HttpResponseStatus.NO_CONTENT));
   }
 
   private static Response withVersion(Response response) {

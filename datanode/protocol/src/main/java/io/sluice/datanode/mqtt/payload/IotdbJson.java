@@ -10,6 +10,8 @@ import io.sluice.datanode.session.TextRow;
 import io.sluice.datanode.session.TypedRow;
 import io.sluice.datanode.statement.schema.LegalPath;
 import io.sluice.datanode.write.BlobText;
+import io.sluice.datanode.write.collision.Origin;
+import io.sluice.datanode.write.collision.SentRow;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -28,6 +30,7 @@ import org.apache.tsfile.utils.DateUtils;
 final class IotdbJson {
   private final List<TypedRow> typed = new ArrayList<>();
   private final List<TextRow> texts = new ArrayList<>();
+  private final List<SentRow> sent = new ArrayList<>();
   private final List<String> confinement;
   private final TimePrecision precision;
 
@@ -65,7 +68,7 @@ final class IotdbJson {
       throw new MalformedPayloadException(
           "only some elements of the array have \"datatypes\". Add them to all elements");
     }
-    return new Payload(reader.typed, reader.texts, null);
+    return new Payload(reader.typed, reader.texts, reader.sent, null);
   }
 
   private void readObject(JsonNode object, LongSupplier arrival) throws MalformedPayloadException {
@@ -80,7 +83,7 @@ final class IotdbJson {
         addRow(columns, time(times.get(i)), rows.get(i));
       }
     } else if (arrival != null) {
-      addRow(columns, arrival.getAsLong(), object.path("values"));
+      addRow(columns, ReadingTime.ofArrival(arrival), object.path("values"));
     } else {
       throw new MalformedPayloadException(
           "each element of the array needs \"timestamp\" or \"timestamps\"");
@@ -126,8 +129,11 @@ final class IotdbJson {
     return new Columns(Limits.checkPath(object.get("device").textValue()), names, types);
   }
 
-  private void addRow(Columns columns, long time, JsonNode row) throws MalformedPayloadException {
+  private void addRow(Columns columns, ReadingTime when, JsonNode row)
+      throws MalformedPayloadException {
     array(row, "values", columns.names().size(), "measurements");
+    long time = when.timestamp().getAsLong();
+    Origin origin = when.arrival() ? Origin.UNTIMED : Origin.NAMED;
     Limits.checkRows(typed.size() + texts.size() + 1);
     if (columns.types().isEmpty()) {
       List<String> names = new ArrayList<>();
@@ -140,6 +146,7 @@ final class IotdbJson {
         }
       }
       texts.add(new TextRow(columns.device(), false, time, names, values));
+      sent.add(SentRow.of(columns.device(), time, when.droppedNanos(), names, values, origin));
     } else {
       List<Object> values = new ArrayList<>();
       for (int i = 0; i < row.size(); i++) {
@@ -147,6 +154,8 @@ final class IotdbJson {
       }
       typed.add(
           new TypedRow(columns.device(), false, time, columns.names(), columns.types(), values));
+      sent.add(
+          SentRow.of(columns.device(), time, when.droppedNanos(), columns.names(), values, origin));
     }
   }
 
@@ -175,12 +184,14 @@ final class IotdbJson {
   }
 
   /** As in IoTDB, a timestamp is in the unit of the cluster. */
-  private long time(JsonNode json) throws MalformedPayloadException {
+  private ReadingTime time(JsonNode json) throws MalformedPayloadException {
     try {
       // Python's time.time() * 1000 has a fraction.
-      return json.isFloatingPointNumber() && json.canConvertToLong()
-          ? json.longValue()
-          : Long.parseLong(json.asText());
+      boolean decimal = json.isFloatingPointNumber() && json.canConvertToLong();
+      long time = decimal ? json.longValue() : Long.parseLong(json.asText());
+      double fraction = decimal ? json.doubleValue() - (double) time : 0;
+      int droppedNanos = (int) (fraction * precision.instant(1).getNano());
+      return new ReadingTime(() -> time, droppedNanos, /* arrival= */ false);
     } catch (NumberFormatException e) {
       throw new MalformedPayloadException(json, "a timestamp in " + precision.plural(), e);
     }

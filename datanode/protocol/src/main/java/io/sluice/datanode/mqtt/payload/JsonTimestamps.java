@@ -5,7 +5,6 @@ import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.lineprotocol.Precision;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
@@ -23,6 +22,8 @@ final class JsonTimestamps {
   /** In the order of preference, and in any case. */
   private static final List<String> KEYS = List.of("timestamp", "time", "ts");
 
+  private static final long YEAR_2000_SECONDS = 946_684_800;
+
   private static final Pattern NUMBER = Pattern.compile("-?\\d{1,19}(\\.\\d{1,9})?");
 
   private static final DateTimeFormatter ISO_8601 =
@@ -38,19 +39,29 @@ final class JsonTimestamps {
   private JsonTimestamps() {}
 
   /** A text without a date, such as "17:42" or "", is an ordinary value. */
-  private static boolean claimsToBeTimestamp(JsonNode value) {
-    return value.isNumber()
-        || (value.isTextual()
-            && (NUMBER.matcher(value.textValue()).matches()
-                || DATE_PART.matcher(value.textValue()).find()));
+  private static boolean claimsToBeTimestamp(JsonNode value, boolean anyNumber) {
+    if (value.isNumber() || (value.isTextual() && NUMBER.matcher(value.textValue()).matches())) {
+      return anyNumber || isRecent(value.asDouble());
+    }
+    return value.isTextual() && DATE_PART.matcher(value.textValue()).find();
   }
 
-  /** Returns the key that holds the timestamp, or null if there is none. */
-  static String key(JsonNode json) {
+  /** A smaller number is more likely a duration, such as a cycle time or an uptime. */
+  private static boolean isRecent(double number) {
+    return number >= 1
+        && Precision.GUESSED.sinceEpoch((long) number).toSeconds() >= YEAR_2000_SECONDS;
+  }
+
+  /**
+   * Returns the key that holds the timestamp, or null if there is none.
+   *
+   * @param anyNumber whether a number counts even if it does not denote the year 2000 or later
+   */
+  static String key(JsonNode json, boolean anyNumber) {
     for (String key : KEYS) {
       for (Map.Entry<String, JsonNode> member : json.properties()) {
         JsonNode value = member.getValue();
-        if (member.getKey().equalsIgnoreCase(key) && claimsToBeTimestamp(value)) {
+        if (member.getKey().equalsIgnoreCase(key) && claimsToBeTimestamp(value, anyNumber)) {
           return member.getKey();
         }
       }
@@ -63,23 +74,22 @@ final class JsonTimestamps {
    *
    * @param local interprets a text without an offset
    */
-  static long read(
+  static ReadingTime read(
       JsonNode value,
       Precision declared,
       TimePrecision stored,
-      Function<LocalDateTime, Instant> local)
+      Function<LocalDateTime, ReadingTime> local)
       throws MalformedPayloadException {
     String text = value.asText();
     try {
       if (!value.isTextual() || NUMBER.matcher(text).matches()) {
-        return ofNumber(new BigDecimal(text), declared, stored);
+        return ReadingTime.of(ofNumber(new BigDecimal(text), declared), stored);
       }
       TemporalAccessor time =
           ISO_8601.parseBest(text.replace(' ', 'T'), OffsetDateTime::from, LocalDateTime::from);
-      return stored.timestamp(
-          time instanceof LocalDateTime withoutOffset
-              ? local.apply(withoutOffset)
-              : Instant.from(time));
+      return time instanceof LocalDateTime withoutOffset
+          ? local.apply(withoutOffset)
+          : ReadingTime.of(Instant.from(time), stored);
     } catch (DateTimeException | ArithmeticException | NumberFormatException e) {
       throw new MalformedPayloadException(
           value,
@@ -92,14 +102,11 @@ final class JsonTimestamps {
     }
   }
 
-  private static long ofNumber(BigDecimal number, Precision declared, TimePrecision stored) {
+  private static Instant ofNumber(BigDecimal number, Precision declared) {
     long whole = number.toBigInteger().longValueExact();
     Precision unit = declared == Precision.GUESSED ? Precision.guess(whole) : declared;
     BigDecimal fraction = number.subtract(BigDecimal.valueOf(whole));
-    long nanos =
-        fraction.abs().multiply(BigDecimal.valueOf(unit.sinceEpoch(1).toNanos())).longValue();
-    return Math.addExact(
-        stored.ticks(unit.sinceEpoch(whole)),
-        fraction.signum() * stored.ticks(Duration.ofNanos(nanos)));
+    long nanos = fraction.multiply(BigDecimal.valueOf(unit.sinceEpoch(1).toNanos())).longValue();
+    return Instant.EPOCH.plus(unit.sinceEpoch(whole)).plusNanos(nanos);
   }
 }

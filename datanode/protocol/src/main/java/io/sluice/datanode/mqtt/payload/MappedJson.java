@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.common.time.TimeBase;
 import io.sluice.datanode.lineprotocol.LinePaths;
+import io.sluice.datanode.lineprotocol.Precision;
 import io.sluice.datanode.mqtt.rule.JsonKey;
 import io.sluice.datanode.mqtt.rule.Mapping;
+import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.LongSupplier;
@@ -82,7 +84,9 @@ final class MappedJson {
         message.isArray()
             && (!pathKeys.isEmpty()
                 || !mapping.valueKeys().isEmpty()
-                || message.valueStream().allMatch(element -> timeKey(element) != null));
+                || message
+                    .valueStream()
+                    .allMatch(element -> timeKey(element, /* anyNumber= */ true) != null));
     return ofReadings ? message.valueStream().toList() : List.of(message);
   }
 
@@ -92,11 +96,12 @@ final class MappedJson {
             ? paths.nodes(topic)
             : paths.nodes(mapping.path(), topic, key -> nodeName(reading, key));
     JsonKey timeKey = timeKey(reading);
-    LongSupplier time = time(timeOf(reading), path);
+    ReadingTime time = time(timeOf(reading), path);
     pathKeys.forEach(key -> remove(reading, key));
     if (timeKey != null) {
       remove(reading, timeKey);
     }
+    values.begin(topic, reading);
     List<JsonKey> keys = mapping.valueKeys();
     if (keys.isEmpty() || (keys.size() == 1 && message.isValueNode() && mapping.type() != null)) {
       values.readAt(reading, path, time);
@@ -131,12 +136,18 @@ final class MappedJson {
 
   /** Returns the key that holds the timestamp, or null if there is none. */
   private JsonKey timeKey(JsonNode json) {
+    // A rule that has a unit or an earliest date expects small timestamps.
+    Mapping.Time time = mapping.time();
+    return timeKey(json, time.unit() != Precision.GUESSED || time.notBeforeMs() != Long.MIN_VALUE);
+  }
+
+  private JsonKey timeKey(JsonNode json, boolean anyNumber) {
     JsonKey key = mapping.time().key();
     if (key != null) {
       JsonNode time = find(json, key);
       return time.isMissingNode() || time.isNull() ? null : key;
     }
-    String customary = mapping.time().none() ? null : JsonTimestamps.key(json);
+    String customary = mapping.time().none() ? null : JsonTimestamps.key(json, anyNumber);
     return customary == null ? null : new JsonKey(List.of(customary));
   }
 
@@ -151,17 +162,25 @@ final class MappedJson {
     return null;
   }
 
-  private LongSupplier time(JsonNode value, List<String> path) throws MalformedPayloadException {
-    if (value == null) {
-      return arrival;
+  private ReadingTime time(JsonNode value, List<String> path) throws MalformedPayloadException {
+    if (value != null) {
+      ReadingTime time =
+          JsonTimestamps.read(
+              value,
+              mapping.time().unit(),
+              base.precision(),
+              local -> localTime(local, path, value.equals(lastTime)));
+      if (base.precision().toMs(time.timestamp().getAsLong()) >= mapping.time().notBeforeMs()) {
+        return time;
+      }
     }
-    long time =
-        JsonTimestamps.read(
-            value,
-            mapping.time().unit(),
-            base.precision(),
-            local -> clocks.resolve(topic + path, local, base.zone(), value.equals(lastTime)));
-    return base.precision().toMs(time) < mapping.time().notBeforeMs() ? arrival : () -> time;
+    return ReadingTime.ofArrival(arrival);
+  }
+
+  private ReadingTime localTime(LocalDateTime local, List<String> path, boolean newest) {
+    ReadingTime time =
+        ReadingTime.of(clocks.resolve(topic + path, local, base.zone(), newest), base.precision());
+    return base.zone().getRules().getValidOffsets(local).isEmpty() ? time.skipped() : time;
   }
 
   private static JsonNode find(JsonNode json, JsonKey key) {

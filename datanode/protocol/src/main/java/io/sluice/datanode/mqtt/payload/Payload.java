@@ -4,31 +4,39 @@ import io.sluice.common.time.ImplausibleTimes;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.session.TextRow;
 import io.sluice.datanode.session.TypedRow;
+import io.sluice.datanode.write.collision.Collisions;
+import io.sluice.datanode.write.collision.SentRow;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The rows of one message. At most one of the two lists has elements.
+ * The rows of one message. At most one of {@code typed} and {@code texts} has elements.
  *
  * @param texts rows for whose new series the node infers the types
+ * @param sent one for each row
  * @param problem why all or part of the message could not be read; null if it is well-formed
  * @param notices what the operator should know although nothing was rejected
  */
 public record Payload(
-    List<TypedRow> typed, List<TextRow> texts, String problem, List<String> notices) {
+    List<TypedRow> typed,
+    List<TextRow> texts,
+    List<SentRow> sent,
+    String problem,
+    List<String> notices) {
   /** A well-formed message without rows. */
-  public static final Payload EMPTY = new Payload(List.of(), List.of(), null);
+  public static final Payload EMPTY = new Payload(List.of(), List.of(), List.of(), null);
 
   /** Creates a message without notices. */
-  public Payload(List<TypedRow> typed, List<TextRow> texts, String problem) {
-    this(typed, texts, problem, List.of());
+  public Payload(List<TypedRow> typed, List<TextRow> texts, List<SentRow> sent, String problem) {
+    this(typed, texts, sent, problem, List.of());
   }
 
   /** Returns a message of which nothing can be stored. */
   public static Payload malformed(String problem) {
-    return new Payload(List.of(), List.of(), problem);
+    return new Payload(List.of(), List.of(), List.of(), problem);
   }
 
   /** Returns whether the message has no rows of texts. */
@@ -68,6 +76,50 @@ public record Payload(
 
   /** Returns the same rows with notices. */
   public Payload with(Set<String> all) {
-    return new Payload(typed, texts, problem, List.copyOf(all));
+    return new Payload(typed, texts, sent, problem, List.copyOf(all));
+  }
+
+  /** Numbers the rows for {@link Collisions}: see {@link SentRow#setMessage}. */
+  public void setMessage(long number) {
+    for (int row = 0; row < sent.size(); row++) {
+      sent.get(row).setMessage(number, row);
+    }
+  }
+
+  /** Returns what is left to write after {@link Collisions} has decided about the rows. */
+  public Payload admitted() {
+    List<TypedRow> typedLeft = new ArrayList<>(typed.size());
+    List<TextRow> textsLeft = new ArrayList<>(texts.size());
+    List<SentRow> sentLeft = new ArrayList<>(sent.size());
+    for (int i = 0; i < sent.size(); i++) {
+      SentRow decided = sent.get(i);
+      if (decided.isRefused()) {
+        continue;
+      }
+      sentLeft.add(decided);
+      if (isTyped()) {
+        TypedRow row = typed.get(i);
+        List<String> names = row.measurements();
+        typedLeft.add(
+            new TypedRow(
+                row.device(),
+                row.aligned(),
+                decided.time(),
+                decided.accepted(names, names),
+                decided.accepted(names, row.types()),
+                decided.accepted(names, row.values())));
+      } else {
+        TextRow row = texts.get(i);
+        List<String> names = row.measurements();
+        textsLeft.add(
+            new TextRow(
+                row.device(),
+                row.aligned(),
+                decided.time(),
+                decided.accepted(names, names),
+                decided.accepted(names, row.values())));
+      }
+    }
+    return new Payload(typedLeft, textsLeft, sentLeft, problem, notices);
   }
 }

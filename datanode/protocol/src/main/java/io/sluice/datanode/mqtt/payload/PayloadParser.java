@@ -110,8 +110,9 @@ public final class PayloadParser {
       }
       if (format == Format.LINE || (format == Format.AUTO && isLineProtocol(payload))) {
         LineRows rows =
-            lines.parse(paths.linePrefix(topic), Precision.GUESSED, payload, arrival, notices);
-        return new Payload(rows.rows(), List.of(), rows.problem());
+            lines.parse(
+                paths.linePrefix(topic), topic, Precision.GUESSED, payload, arrival, notices);
+        return new Payload(rows.rows(), List.of(), rows.sent(), rows.problem());
       }
       JsonNode json = readValue(payload, notices);
       return IotdbJson.matches(json)

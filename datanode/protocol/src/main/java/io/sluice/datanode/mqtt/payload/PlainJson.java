@@ -5,11 +5,12 @@ import io.sluice.common.value.Conversions;
 import io.sluice.datanode.lineprotocol.LinePaths;
 import io.sluice.datanode.mqtt.rule.Mapping;
 import io.sluice.datanode.session.TypedRow;
+import io.sluice.datanode.write.collision.Origin;
+import io.sluice.datanode.write.collision.SentRow;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongSupplier;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.utils.Binary;
 
@@ -23,9 +24,13 @@ final class PlainJson {
 
   private final Mapping mapping;
   private final List<TypedRow> rows = new ArrayList<>();
+  private final List<SentRow> sent = new ArrayList<>();
 
   /** Why a value was left out, or null. */
   private String problem;
+
+  /** The {@link Origin#topic} of the current reading. */
+  private long topic;
 
   /** Lets the rows of consecutive readings share one string. */
   private String lastDevice;
@@ -34,9 +39,24 @@ final class PlainJson {
     this.mapping = mapping;
   }
 
+  /**
+   * Begins a reading. If it has the key "value", its texts say whose value that is, as in {@code
+   * {"tag":"flow","value":3.5}}. They then tell it from other readings, just as its topic does.
+   */
+  void begin(String topicName, JsonNode reading) {
+    topic = Origin.hash(topicName);
+    if (reading.has(UNNAMED) || reading.has("Value")) {
+      for (Map.Entry<String, JsonNode> member : reading.properties()) {
+        if (member.getValue().isTextual() && !member.getKey().equalsIgnoreCase(UNNAMED)) {
+          // An even number keeps the sum from becoming 0.
+          topic += 2 * Origin.hash(member.getKey() + "=" + member.getValue().textValue());
+        }
+      }
+    }
+  }
+
   /** Reads the values of a container below a path, or a single value as the series at the path. */
-  void readAt(JsonNode json, List<String> path, LongSupplier time)
-      throws MalformedPayloadException {
+  void readAt(JsonNode json, List<String> path, ReadingTime time) throws MalformedPayloadException {
     if (json.isValueNode()) {
       // A series needs a device below root.
       int deviceNodes = Math.max(2, path.size() - 1);
@@ -52,10 +72,10 @@ final class PlainJson {
 
   /** Returns all that has been read. */
   Payload payload() {
-    return new Payload(rows, List.of(), problem);
+    return new Payload(rows, List.of(), sent, problem);
   }
 
-  private void readContainer(JsonNode json, String device, LongSupplier time)
+  private void readContainer(JsonNode json, String device, ReadingTime time)
       throws MalformedPayloadException {
     Row row = new Row();
     Iterator<Map.Entry<String, JsonNode>> members = json.properties().iterator();
@@ -78,7 +98,7 @@ final class PlainJson {
   }
 
   /** An empty key adds no level, like an empty level of a topic. */
-  private void readMember(String key, JsonNode value, Row row, String device, LongSupplier time)
+  private void readMember(String key, JsonNode value, Row row, String device, ReadingTime time)
       throws MalformedPayloadException {
     if (mapping.omitted().contains(key)) {
       return;
@@ -95,9 +115,12 @@ final class PlainJson {
     }
   }
 
-  private void add(Row row, String device, LongSupplier time) throws MalformedPayloadException {
+  private void add(Row row, String device, ReadingTime time) throws MalformedPayloadException {
     if (!row.names.isEmpty()) {
-      rows.add(new TypedRow(device, false, time.getAsLong(), row.names, row.types, row.values));
+      long timestamp = time.timestamp().getAsLong();
+      var origin = new Origin(time.arrival(), 0, topic, /* distinct= */ true);
+      rows.add(new TypedRow(device, false, timestamp, row.names, row.types, row.values));
+      sent.add(SentRow.of(device, timestamp, time.droppedNanos(), row.names, row.values, origin));
       Limits.checkRows(rows.size());
     }
   }

@@ -118,8 +118,10 @@ final class RuleBuilder {
               "there is no such setting. Use path, time_key, time_unit, time_zone, time_not_before,"
                   + " array_key, value_keys, omit, type, type.NAME, retained, ignore, aliases or timestamps");
         }
-        types.put(
-            LinePaths.node(name(JsonKey.parse(name.substring(TYPE_OF.length())))), type(value));
+        String node = LinePaths.node(name(JsonKey.parse(name.substring(TYPE_OF.length()))));
+        if (types.put(node, type(value)) != null) {
+          throw new IllegalArgumentException("the rule already has this setting");
+        }
       }
     }
   }

@@ -204,7 +204,7 @@ public final class SparkplugReader {
 
     try {
       String path = paths.path(rule.edgeNodePath(), birthTopic(edgeNode));
-      return SparkplugRows.of(path, result.points(), paths.precision(), result.problem())
+      return SparkplugRows.of(edgeNode, path, result.points(), paths.precision(), result.problem())
           .with(notices);
     } catch (MalformedPayloadException e) {
       return Payload.malformed(e.getMessage());

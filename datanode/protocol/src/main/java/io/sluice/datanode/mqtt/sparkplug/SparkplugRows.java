@@ -1,5 +1,6 @@
 package io.sluice.datanode.mqtt.sparkplug;
 
+import io.sluice.common.path.InvisibleCharacters;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeScale;
 import io.sluice.common.value.Quality;
@@ -9,6 +10,8 @@ import io.sluice.datanode.mqtt.payload.MalformedPayloadException;
 import io.sluice.datanode.mqtt.payload.Payload;
 import io.sluice.datanode.mqtt.sparkplug.core.Point;
 import io.sluice.datanode.session.TypedRow;
+import io.sluice.datanode.write.collision.Origin;
+import io.sluice.datanode.write.collision.SentRow;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,22 +23,31 @@ import org.apache.tsfile.enums.TSDataType;
 /** Groups the points of an edge node into rows. */
 public final class SparkplugRows {
   private final List<TypedRow> rows = new ArrayList<>();
+  private final List<Origin> origins = new ArrayList<>();
   private final Map<Key, Open> open = new HashMap<>();
   private final Map<String, String> devices = new HashMap<>();
 
+  private final String edgeNode;
   private final TimeScale scale;
 
-  private record Key(String device, long time) {}
+  /** {@code source} tells apart the metrics that can get one path. */
+  private record Key(String device, long time, String source) {}
 
   private record Open(TypedRow row, Set<String> names) {}
 
-  private SparkplugRows(TimeScale scale) {
+  private SparkplugRows(String edgeNode, TimeScale scale) {
+    this.edgeNode = edgeNode;
     this.scale = scale;
   }
 
   /** Returns the rows below the path of the edge node. */
-  static Payload of(String nodePath, List<Point> points, TimePrecision precision, String problem) {
-    SparkplugRows rows = new SparkplugRows(TimeScale.fromMs(precision));
+  static Payload of(
+      String edgeNode,
+      String nodePath,
+      List<Point> points,
+      TimePrecision precision,
+      String problem) {
+    SparkplugRows rows = new SparkplugRows(edgeNode, TimeScale.fromMs(precision));
     String cause = problem;
     String rejected = null;
     for (Point point : points) {
@@ -49,7 +61,36 @@ public final class SparkplugRows {
         cause = marksEnd(point) ? cause : e.getMessage();
       }
     }
-    return new Payload(rows.rows, List.of(), cause);
+    return new Payload(rows.rows, List.of(), rows.sent(), cause);
+  }
+
+  private List<SentRow> sent() {
+    List<SentRow> sent = new ArrayList<>(rows.size());
+    for (TypedRow row : rows) {
+      Origin origin = origins.get(sent.size());
+      sent.add(SentRow.of(row.device(), row.time(), 0, row.measurements(), row.values(), origin));
+    }
+    return sent;
+  }
+
+  /** Returns the device of a point, with the name of its metric if the path omits a part of it. */
+  private static String source(Point point) {
+    String name = point.name();
+    String metric =
+        name.endsWith(Quality.SUFFIX)
+            ? name.substring(0, name.length() - Quality.SUFFIX.length())
+            : name;
+    for (String level : metric.split("/", -1)) {
+      if (level.isEmpty() || !InvisibleCharacters.removeFrom(level).equals(level)) {
+        return point.device() + "/" + metric;
+      }
+    }
+    return point.device();
+  }
+
+  /** The node's own marks are meant to replace earlier ones. */
+  private static boolean isMark(Point point) {
+    return point.name().endsWith(Quality.SUFFIX) || point.name().equals(Quality.ONLINE);
   }
 
   /** A metric without a valid path has stored nothing, so the mark of its end is not needed. */
@@ -70,10 +111,12 @@ public final class SparkplugRows {
       }
     }
     String device = devices.computeIfAbsent(Limits.checkPath(path.toString()), first -> first);
-    Key key = new Key(device, point.time());
+    Key key = new Key(device, point.time(), source(point));
     Open row = open.get(key);
     // A row cannot have two values of one series.
     if (row == null || row.names().contains(measurement)) {
+      long topic = Origin.hash(edgeNode + "/" + key.source());
+      origins.add(new Origin(false, 0, topic, /* distinct= */ row != null && !isMark(point)));
       row =
           new Open(
               new TypedRow(

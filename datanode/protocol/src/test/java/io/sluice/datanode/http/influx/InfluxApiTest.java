@@ -147,18 +147,58 @@ class InfluxApiTest extends HttpFixture {
   }
 
   @Test
-  void collisionsAreCountedWithinAndBetweenRequests() throws Exception {
-    String header = "X-Sluice-Collided-Points";
-    HttpResponse<String> within =
-        post("/write?db=db", "m a=1,b=1 1000001\nm c=1 1000002\nm a=2,b=2 1000003\nm a=3 1000003");
-    assertThat(within.statusCode()).isEqualTo(204);
-    assertThat(within.headers().firstValue(header)).hasValue("2");
-    assertThat(post("/write?db=db", "m a=4 1000004").headers().firstValue(header)).hasValue("1");
-    assertThat(post("/write?db=db", "m a=4 1000004").headers().firstValue(header)).isEmpty();
+  void linesThatRoundingWouldMergeAreRefusedEachTimeTheyAreSent() throws Exception {
+    String text = lines(400, i -> "m v=" + i + " " + (i - 1) * 250_000);
+    for (int attempt = 1; attempt <= 2; attempt++) {
+      HttpResponse<String> response = post("/write?db=db", text);
 
-    assertThat(query("select a, b, c from root.db.m")).endsWith("[[4.0],[2.0],[1.0]]}");
-    assertThat(cluster.meters.get("sluice.line.protocol.collisions").counter().count())
-        .isEqualTo(3);
+      assertThat(response.statusCode()).isEqualTo(400);
+      assertThat(response.body())
+          .contains("partial write: 300 of 400", "line 2: the point of root.db.m.v")
+          .contains("timestamp_precision");
+      assertThat(query("select count(v), max_value(v) from root.db.m")).contains("[[100],[397.0]]");
+      assertThat(cluster.meters.counter("sluice.writes.rejected", "code", "690").count())
+          .isEqualTo(300 * attempt);
+    }
+    assertThat(sessions.writeProblems().rejections()).singleElement().asString().contains("690");
+  }
+
+  @Test
+  void onlyTheCollidingFieldsOfALineAreRefusedAlsoInALaterRequest() throws Exception {
+    assertThat(post("/write?db=db", "m a=1,b=1 1000001").statusCode()).isEqualTo(204);
+    assertThat(post("/write?db=db", "m a=2,c=2 1000002").statusCode()).isEqualTo(400);
+    assertThat(post("/write?db=db", "m b=3 1000001\nm b=4 1000001").statusCode()).isEqualTo(204);
+
+    assertThat(query("select a, b, c from root.db.m")).endsWith("[[1.0],[4.0],[2.0]]}");
+  }
+
+  @Test
+  void aRoundedLineKeepsAStoredPointThatTheNodeDoesNotRemember() throws Exception {
+    nonQuery("create timeseries root.db.m.v with datatype=FLOAT");
+    nonQuery(
+        "insert into root.db.m(time, v) values "
+            + lines(2_500, i -> "(%d, 0.1),".formatted(i))
+            + "(0, 0)");
+
+    HttpResponse<String> response =
+        post("/write?db=db", "m v=7 1000001\nm v=0.1 2000001\nm v=7 2500000001\nm v=7 2501000001");
+
+    assertThat(response.body()).contains("2 of 4", "line 1:", "line 3:");
+    assertThat(query("select count(v) from root.db.m where v > 1")).contains("[[1]]");
+  }
+
+  @Test
+  void namesThatDifferOnlyInInvisibleCharactersDoNotReplaceEachOther() throws Exception {
+    assertThat(post(WRITE, "m,k=a v=1 5\nm,k=a\u00a0 v=2 5\nm,k=a v\u200b=3 5").body())
+        .contains("2 of 3", "invisible");
+  }
+
+  @Test
+  void linesWithoutTimestampsAreAllStored() throws Exception {
+    assertThat(post(WRITE, lines(20, i -> "m v=" + i)).statusCode()).isEqualTo(204);
+    assertThat(post(WRITE, "m v=21").statusCode()).isEqualTo(204);
+
+    assertThat(query("select count(v), last_value(v) from root.db.m")).contains("[[21],[21.0]]");
   }
 
   @Test

@@ -116,7 +116,7 @@ class DoubtfulReadingsTest {
     "2025-10-26T02:30, occurs twice",
     "2025-03-30T02:30, does not exist",
     "2025-10-26T12:00, in the future",
-    "86400, not set"
+    "1970-01-02T00:00, not set"
   })
   void aDoubtfulTimeIsReported(String time, String notice) {
     assertThat(
@@ -139,7 +139,7 @@ class DoubtfulReadingsTest {
 
   @Test
   void invisibleCharactersChangeNoPath() throws SettingsException {
-    assertThat(series(parse("a\u200b/b\r", "\ufeff{'\ufeffts':5,'v\u00a0':1}", 1)))
+    assertThat(series(parse("a\u200b/b\r", "\ufeff{'\ufeffts':1000000000,'v\u00a0':1}", 1)))
         .containsExactly("root.a.b.v");
     assertThat(series(parse("a/b", "\ufeffON", 1))).containsExactly("root.a.b");
     assertThat(series(parse("a", "{'\u0645\u06cc\u200c\u0631':1}", 1)))

@@ -76,7 +76,7 @@ class MappedJsonTest {
   void elementsTakeMissingKeysFromTheMessage() throws Exception {
     assertThat(
             points(
-                "path = {site}.{id};array_key = r;value_keys = v",
+                "path = {site}.{id};array_key = r;value_keys = v;time_unit = ms",
                 "{'site':'s','ts':5,'r':[{'id':'x','v':1},{'id':'y','v':2,'ts':6},{'id':'z','v':3}]}"))
         .containsExactly(
             "root.site.s.x @5 DOUBLE 1.0",

@@ -16,6 +16,8 @@ import io.sluice.datanode.mqtt.payload.Payload;
 import io.sluice.datanode.mqtt.payload.PayloadParser;
 import io.sluice.datanode.mqtt.rule.Rules;
 import io.sluice.datanode.session.TypedRow;
+import io.sluice.datanode.write.collision.Collisions;
+import io.sluice.datanode.write.collision.SentRow;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -111,7 +113,11 @@ class SparkplugHostTest {
                   bytes -> null)
               .payload();
       problem = rows == null ? null : rows.problem();
-      (rows == null ? Payload.EMPTY : rows).typed().forEach(this::write);
+      if (rows != null) {
+        rows.setMessage(1);
+        Collisions.preview(SentRow.byDevice(rows.sent()));
+        rows.admitted().typed().forEach(this::write);
+      }
     }
     batch.commit(committed);
   }
@@ -162,6 +168,15 @@ class SparkplugHostTest {
 
       assertThat(points).isEqualTo(Collections.nCopies(3, "`x y`.v 1000 " + one.stored()));
     }
+  }
+
+  @Test
+  void valuesThatGetOnePathAndTimestampDoNotReplaceEachOther() throws Exception {
+    receive("NBIRTH", 0, aliases(List.of("a/v", "a//v", "w")));
+
+    receive("NDATA", 1, value(1, 1), value(2, 2), value(3, 3), value(3, 4));
+
+    assertThat(points).containsExactly("a.v 1000 DOUBLE 1.0", "w 1000 DOUBLE 3.0");
   }
 
   @Test

@@ -1,0 +1,172 @@
+package io.sluice.datanode.write.collision;
+
+import io.sluice.datanode.write.collision.Collisions.Claims;
+import io.sluice.datanode.write.collision.Lookup.Stored;
+import io.sluice.datanode.write.collision.RecentPoints.Point;
+import java.util.List;
+
+/** Decides about the rows of one device, and remembers the recent ones. Not thread-safe. */
+final class DeviceHistory {
+  /** This object, its entry in the cache, and the header of its key. */
+  private static final int OWN_BYTES = 200;
+
+  /** The last user who was found to be allowed to write to the device. */
+  String user;
+
+  private final RecentPoints recent = new RecentPoints();
+
+  /** The points that were stored before this history began lie before this time. */
+  private long storedEnd = Long.MAX_VALUE;
+
+  private boolean lacksEnd = true;
+
+  /** Whether a row had dropped digits. Then a stored timestamp may not be the one that was sent. */
+  private boolean inexact;
+
+  int bytes() {
+    return OWN_BYTES + recent.bytes();
+  }
+
+  boolean lacksEnd() {
+    return lacksEnd;
+  }
+
+  /** Returns whether the decision about some row depends on the stored points. */
+  boolean needsLookup(List<? extends SentRow> rows, boolean bypassed) {
+    noteInexact(rows);
+    for (SentRow row : rows) {
+      if (row.origin.arrival()) {
+        continue;
+      }
+      boolean uncovered = isUncovered(row, bypassed);
+      if (!uncovered && !recent.has(row.time)) {
+        continue;
+      }
+      for (int field = 0; field < row.names.size(); field++) {
+        Point old = recent.at(row.time, row.names.get(field));
+        if (old == null ? uncovered : old.claims().isFinished() && clash(old, row, field) != null) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private void noteInexact(List<? extends SentRow> rows) {
+    for (int i = 0; !inexact && i < rows.size(); i++) {
+      inexact = rows.get(i).droppedNanos != 0;
+    }
+  }
+
+  /** Returns whether the row could collide with a stored point that is not remembered. */
+  private boolean isUncovered(SentRow row, boolean bypassed) {
+    return inexact && (bypassed || row.time < storedEnd || row.time < recent.keptFrom());
+  }
+
+  /** Makes room for rows. What they can meet is kept, unless it is far too much. */
+  void forget(List<? extends SentRow> rows, long bytesMax) {
+    if (bytes() > bytesMax) {
+      long earliest = Long.MAX_VALUE;
+      for (SentRow row : rows) {
+        earliest = Math.min(earliest, row.time);
+      }
+      // Forgetting a quarter at once spreads the cost of copying.
+      recent.forget(earliest, bytesMax * 3 / 4 - OWN_BYTES);
+    }
+  }
+
+  /**
+   * Moves and refuses rows, and claims the places of the others.
+   *
+   * @param answer null if {@link #needsLookup} is false
+   */
+  void admit(List<? extends SentRow> rows, Lookup answer, boolean bypassed, Claims claims) {
+    noteInexact(rows);
+    if (answer != null && answer.asksForEnd() && lacksEnd) {
+      storedEnd = answer.end();
+      lacksEnd = false;
+    }
+    SentRow previous = null;
+    long previousArrival = 0;
+    for (SentRow row : rows) {
+      if (row.origin.arrival()) {
+        long arrival = row.time;
+        // The timestamps that a like row has just passed are taken for this one too.
+        boolean follows =
+            previous != null
+                && previousArrival == arrival
+                && previous.message == row.message
+                && previous.names.equals(row.names);
+        move(row, follows ? previous.time : arrival);
+        previous = row;
+        previousArrival = arrival;
+      } else if (answer != null || recent.has(row.time)) {
+        refuseCollisions(row, answer, isUncovered(row, bypassed));
+      }
+      recent.add(row, claims);
+    }
+  }
+
+  private void move(SentRow row, long from) {
+    long time = from;
+    while (time - row.time < Collisions.MOVES_MAX && !isFreeFor(row, time)) {
+      time++;
+    }
+    if (time - row.time >= Collisions.MOVES_MAX) {
+      row.names.forEach(name -> row.refuse(name, Refusal.NO_FREE_TIME));
+    }
+    row.time = time;
+  }
+
+  /** A row whose message is written again finds its own points. */
+  private boolean isFreeFor(SentRow row, long time) {
+    if (recent.has(time)) {
+      for (String name : row.names) {
+        Point old = recent.at(time, name);
+        if (old != null && !(isOfMessage(old, row) && old.index() == row.indexInMessage)) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  private void refuseCollisions(SentRow row, Lookup answer, boolean uncovered) {
+    for (int field = 0; field < row.names.size(); field++) {
+      Point old = recent.at(row.time, row.names.get(field));
+      Stored stored = answer == null ? null : answer.at(row, field);
+      Refusal cause = null;
+      if (old == null) {
+        cause = uncovered && stored == Stored.OTHER_VALUE ? Refusal.TIME : null;
+      } else if (stored != Stored.NOTHING || !old.claims().finishedBefore(answer)) {
+        cause = clash(old, row, field);
+      }
+      if (cause != null) {
+        row.refuse(row.names.get(field), cause);
+      }
+    }
+  }
+
+  /** Returns null if a point of a row corrects or repeats the old one. */
+  private static Refusal clash(Point old, SentRow row, int field) {
+    Origin origin = row.origin;
+    if (old.droppedNanos() != row.droppedNanos) {
+      return Math.min(old.droppedNanos(), row.droppedNanos) == SentRow.SKIPPED_TIME
+          ? Refusal.SKIPPED_TIME
+          : Refusal.TIME;
+    } else if (old.origin().spelling() != origin.spelling()) {
+      return Refusal.SPELLING;
+    } else if (old.origin().topic() == 0
+        || origin.topic() == 0
+        || old.valueHash() == Values.hash(row.value(field))) {
+      return null;
+    } else if (old.origin().topic() != origin.topic()) {
+      return Refusal.TOPIC;
+    }
+    return origin.distinct() && isOfMessage(old, row) ? Refusal.MESSAGE : null;
+  }
+
+  private static boolean isOfMessage(Point old, SentRow row) {
+    return row.message != 0 && old.message() == row.message;
+  }
+}

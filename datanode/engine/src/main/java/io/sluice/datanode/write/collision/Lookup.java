@@ -1,0 +1,93 @@
+package io.sluice.datanode.write.collision;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * Asks what one device has stored at the times of some rows, and collects the answer. It keeps no
+ * stored value, since these can be large. Not thread-safe.
+ */
+public final class Lookup {
+  final List<? extends SentRow> rows;
+
+  /** The writes that had finished before the lookup began have a number up to this one. */
+  final long finishedWrites;
+
+  private final NavigableMap<Long, List<SentRow>> byTime = new TreeMap<>();
+  private final Set<String> measurements = new HashSet<>();
+  private final Map<SentRow, Stored[]> found = new IdentityHashMap<>();
+  private final boolean asksForEnd;
+
+  /** No series of the device has a point at this time or later. */
+  private long end = Long.MAX_VALUE;
+
+  /** What a series has at the time of a point. */
+  enum Stored {
+    NOTHING,
+    SAME_VALUE,
+    OTHER_VALUE
+  }
+
+  Lookup(List<? extends SentRow> rows, boolean asksForEnd, long finishedWrites) {
+    this.rows = rows;
+    this.asksForEnd = asksForEnd;
+    this.finishedWrites = finishedWrites;
+    for (SentRow row : rows) {
+      byTime.computeIfAbsent(row.time, time -> new ArrayList<>(1)).add(row);
+      measurements.addAll(row.names);
+    }
+  }
+
+  public String device() {
+    return rows.get(0).device;
+  }
+
+  public Set<String> measurements() {
+    return Collections.unmodifiableSet(measurements);
+  }
+
+  public NavigableSet<Long> times() {
+    return Collections.unmodifiableNavigableSet(byTime.navigableKeySet());
+  }
+
+  /** Returns whether the answer must include {@link #setEnd}. */
+  public boolean asksForEnd() {
+    return asksForEnd;
+  }
+
+  /** Tells that no series of the device has a point at this time or later. */
+  public void setEnd(long time) {
+    end = time;
+  }
+
+  /** Tells the values of some measurements at a time. The function returns null for the others. */
+  public void add(long time, Function<String, Object> values) {
+    for (SentRow row : byTime.getOrDefault(time, List.of())) {
+      for (int field = 0; field < row.names.size(); field++) {
+        Object stored = values.apply(row.names.get(field));
+        if (stored != null) {
+          found.computeIfAbsent(row, first -> new Stored[row.names.size()])[field] =
+              Values.isStoredAs(row.value(field), stored) ? Stored.SAME_VALUE : Stored.OTHER_VALUE;
+        }
+      }
+    }
+  }
+
+  long end() {
+    return end;
+  }
+
+  Stored at(SentRow row, int field) {
+    Stored[] fields = found.get(row);
+    return fields == null || fields[field] == null ? Stored.NOTHING : fields[field];
+  }
+}
