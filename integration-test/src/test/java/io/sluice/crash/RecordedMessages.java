@@ -52,7 +52,7 @@ final class RecordedMessages {
       String database = database(i);
       MqttPublisher client = MqttPublisher.connect(node.mqtt());
       for (int value = 1; value <= MESSAGES; value++) {
-        String payload = "{\"ts\":%d,\"v\":%d}".formatted(value, value);
+        String payload = "{\"ts\":%d,\"v\":%d}".formatted(1_700_000_000 + value, value);
         var _ =
             sending.schedule(
                 () -> {

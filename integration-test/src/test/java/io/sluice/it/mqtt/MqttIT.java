@@ -340,7 +340,7 @@ class MqttIT {
         brokerPort,
         "-q 1 -t broker/ -l",
         IntStream.range(from, to)
-            .mapToObj(i -> "{\"ts\":" + i + ",\"v\":" + i + "}\n")
+            .mapToObj(i -> "{\"ts\":" + (1_700_000_000 + i) + ",\"v\":" + i + "}\n")
             .collect(joining()));
     return null;
   }

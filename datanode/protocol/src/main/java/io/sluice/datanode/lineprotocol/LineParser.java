@@ -49,6 +49,9 @@ final class LineParser {
   /** As in {@link Origin}. */
   private long topic;
 
+  /** What the request adds to the spelling of each line. */
+  private long omitted;
+
   /** Of the names that {@link #parsePath} has last read. */
   private long spelling;
 
@@ -102,6 +105,11 @@ final class LineParser {
   /** Tells that the prefix was made from a topic, which other topics may share. */
   void setTopic(String name) {
     topic = Origin.hash(name);
+  }
+
+  /** Tells that the request has a name for its lines that is not part of the prefix. */
+  void setOmittedName(String name) {
+    omitted = Origin.hash(name);
   }
 
   /** Returns the next valid lines; none at the end of the text. */
@@ -251,7 +259,7 @@ final class LineParser {
           "its measurement and tags exceed the limit of " + SERIES_KEY_BYTES_MAX + " bytes");
     }
     in.moveTo(from);
-    spelling = 0;
+    spelling = omitted;
     String measurement = parseName(',', ", ");
     if (measurement.isEmpty()) {
       throw in.malformed(from, to, "has no measurement");

@@ -56,9 +56,10 @@ public final class LineWriter {
    * Rejections are counted and logged.
    *
    * @param prefix the path below which the lines are stored, as from {@link LinePaths#prefix}
+   * @param sharedPolicy a retention policy that shares the prefix with the default one, or null
    */
   public LineReport write(
-      SessionWriter writer, String prefix, Precision precision, byte[] text, int length) {
+      SessionWriter writer, String prefix, String sharedPolicy, Precision precision, byte[] text, int length) {
     LineOutcomes outcomes = new LineOutcomes();
     long now = stored.nearestTimestamp(wallClock.now());
     LineParser parser =
@@ -75,6 +76,9 @@ public final class LineWriter {
                   new WriteOutcome(code, "line " + number + ": " + problem, false));
               outcomes.add(number, new WriteOutcome(code, problem, false));
             });
+    if (sharedPolicy != null) {
+      parser.setOmittedName(sharedPolicy);
+    }
     while (!outcomes.stopped()) {
       List<List<Line>> devices = SentRow.byDevice(parser.nextBatch());
       if (devices.isEmpty()) {

@@ -78,7 +78,7 @@ public final class Collisions {
   public static void preview(List<? extends List<? extends SentRow>> devices) {
     try (Claims claims = new Collisions(0).new Claims()) {
       for (List<? extends SentRow> rows : devices) {
-        new DeviceHistory().admit(rows, new Lookup(rows, true, 0), false, claims);
+        new DeviceHistory().admit(rows, null, /* bypassed= */ false, claims);
       }
     }
   }

@@ -20,7 +20,7 @@ final class DeviceHistory {
 
   private boolean lacksEnd = true;
 
-  /** Whether a row had dropped digits. Then a stored timestamp may not be the one that was sent. */
+  /** Whether a row had dropped digits or names. Then a stored point does not show how it was sent. */
   private boolean inexact;
 
   int bytes() {
@@ -54,7 +54,7 @@ final class DeviceHistory {
 
   private void noteInexact(List<? extends SentRow> rows) {
     for (int i = 0; !inexact && i < rows.size(); i++) {
-      inexact = rows.get(i).droppedNanos != 0;
+      inexact = rows.get(i).droppedNanos != 0 || rows.get(i).origin.spelling() != 0;
     }
   }
 
@@ -78,7 +78,7 @@ final class DeviceHistory {
   /**
    * Moves and refuses rows, and claims the places of the others.
    *
-   * @param answer null if {@link #needsLookup} is false
+   * @param answer null if no stored point counts
    */
   void admit(List<? extends SentRow> rows, Lookup answer, boolean bypassed, Claims claims) {
     noteInexact(rows);
@@ -137,7 +137,9 @@ final class DeviceHistory {
       Stored stored = answer == null ? null : answer.at(row, field);
       Refusal cause = null;
       if (old == null) {
-        cause = uncovered && stored == Stored.OTHER_VALUE ? Refusal.TIME : null;
+        if (uncovered && stored == Stored.OTHER_VALUE) {
+          cause = row.origin.spelling() == 0 ? Refusal.TIME : Refusal.SPELLING;
+        }
       } else if (stored != Stored.NOTHING || !old.claims().finishedBefore(answer)) {
         cause = clash(old, row, field);
       }

@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Set;
@@ -24,7 +23,7 @@ public final class Lookup {
 
   private final NavigableMap<Long, List<SentRow>> byTime = new TreeMap<>();
   private final Set<String> measurements = new HashSet<>();
-  private final Map<SentRow, Stored[]> found = new IdentityHashMap<>();
+  private final IdentityHashMap<SentRow, Stored[]> found = new IdentityHashMap<>();
   private final boolean asksForEnd;
 
   /** No series of the device has a point at this time or later. */

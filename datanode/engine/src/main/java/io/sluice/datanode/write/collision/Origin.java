@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
  * What tells a row from others that get the same device and timestamp, apart from its own time.
  *
  * @param arrival whether the node has chosen the timestamp
- * @param spelling a {@link #hash} of names from which characters were removed; 0 if there are none
+ * @param spelling a {@link #hash} of the names that the path omits or shortens; 0 if there are none
  * @param topic a {@link #hash} of the names from which the path was made; 0 if the sender has named
  *     the path
  * @param distinct whether it is another reading than the earlier rows of its message, as an element

@@ -46,6 +46,7 @@ final class RecentPoints {
   private sealed interface Slot {}
 
   /** The points of one row. Like rows of one write share an instance if they have no hashes. */
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
   private record Row(
       List<String> names, long[] hashes, Origin origin, long message, int index, Claims claims)
       implements Slot {}

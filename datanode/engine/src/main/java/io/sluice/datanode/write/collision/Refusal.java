@@ -12,8 +12,8 @@ enum Refusal {
       "was refused, because it would replace another point: one of them has a local time that"
           + " daylight saving time skips. Send times with an offset, or set time_zone in a rule"),
   SPELLING(
-      "was refused, because it would replace a point whose name differs only in invisible"
-          + " characters. Give the two different names"),
+      "was refused, because it would replace a point that differs only in its retention policy or"
+          + " in invisible characters of a name. Give it a database or a name of its own"),
   TOPIC(
       "was refused, because it would replace a value of another topic, tag or metric. Give each one"
           + " its own path with a rule, such as path = root.plant.{tag}"),

@@ -107,20 +107,20 @@ public final class InfluxApi {
   private Response write(Request request, String name) throws HttpException, StatusException {
     SessionWriter writer = request.session().writer();
     String prefix;
+    String sharedPolicy;
     Precision precision;
     try {
       String database = LinePaths.prefix(name);
       precision = Precision.named(request.head().parameter("precision"));
-      prefix =
-          request
-              .session()
-              .policyPath(database, LinePaths.policy(database, request.head().parameter("rp")));
+      String policy = LinePaths.policy(database, request.head().parameter("rp"));
+      prefix = request.session().policyPath(database, policy);
+      sharedPolicy = prefix.equals(policy) ? null : policy;
     } catch (StatusException e) {
       writer.reportMalformed(e);
       throw e;
     }
     LineReport report =
-        lines.write(writer, prefix, precision, request.body(), request.bodyLength());
+        lines.write(writer, prefix, sharedPolicy, precision, request.body(), request.bodyLength());
     if (!report.outcome().done()) {
       throw HttpException.of(report.outcome());
     }

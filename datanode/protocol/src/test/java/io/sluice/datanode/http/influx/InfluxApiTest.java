@@ -194,6 +194,17 @@ class InfluxApiTest extends HttpFixture {
   }
 
   @Test
+  void policiesThatShareTheirSeriesDoNotReplaceEachOther() throws Exception {
+    nonQuery("insert into root.db.m(time, v) values (1, 1.5)");
+
+    assertThat(post(WRITE + "&rp=hourly", "m v=2 1\nm v=3 2").body()).contains("1 of 2", "policy");
+    assertThat(post(WRITE, "m v=4 2").statusCode()).isEqualTo(400);
+    assertThat(post(WRITE + "&rp=hourly", "m v=5 2").statusCode()).isEqualTo(204);
+
+    assertThat(query("select v from root.db.m")).endsWith("[[1.5,5.0]]}");
+  }
+
+  @Test
   void linesWithoutTimestampsAreAllStored() throws Exception {
     assertThat(post(WRITE, lines(20, i -> "m v=" + i)).statusCode()).isEqualTo(204);
     assertThat(post(WRITE, "m v=21").statusCode()).isEqualTo(204);
