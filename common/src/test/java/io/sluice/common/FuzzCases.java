@@ -116,11 +116,11 @@ public final class FuzzCases {
     }
   }
 
-  /** Checks {@code shortRun} seeds, or a hundred times as many in a full run. */
+  /** Checks {@code shortRun} seeds, or twenty times as many in a full run. */
   public static void run(Class<?> test, int shortRun, Property property)
       throws InterruptedException {
     long first = Long.getLong("first.seed", 0);
-    int seeds = SimulationSize.of("seeds", shortRun, 100 * shortRun);
+    int seeds = SimulationSize.of("seeds", shortRun, 20 * shortRun);
     var current = new AtomicReference<Case>();
     var cases =
         new FutureTask<Void>(

@@ -18,7 +18,8 @@ import java.util.TreeMap;
  */
 final class StoredCollisions {
   private final StoredPoints stored;
-  private final IdentityHashMap<DevicePlan, NavigableMap<Long, List<Line>>> waiting = new IdentityHashMap<>();
+  private final IdentityHashMap<DevicePlan, NavigableMap<Long, List<Line>>> waiting =
+      new IdentityHashMap<>();
   private int waitingRows;
   private String found;
 

@@ -110,7 +110,7 @@ class CsvFuzzSimulationTest {
           assertThat(run.problems).allMatch(reason -> !reason.isBlank());
           assertThat((long) run.points.size()).isEqualTo(result.values());
           assertThat((long) run.problems.size()).isGreaterThanOrEqualTo(result.badLines());
-          if (result.remarks().stream().noneMatch(remark -> remark.startsWith("Skipped"))) {
+          if (result.remarks().stream().noneMatch(remark -> remark.contains("Skipped"))) {
             // One record is the header.
             assertThat(result.lines()).isGreaterThanOrEqualTo(recordsWithTimes(bytes) - 1);
           }

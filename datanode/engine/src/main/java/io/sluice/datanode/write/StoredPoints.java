@@ -69,7 +69,8 @@ record StoredPoints(ClusterRegions regions, SeriesTypes types) implements Collis
     long end = lookup.times().first();
     for (List<SeriesSpec> some : groups(series)) {
       var times = new TimeRange(end, Long.MAX_VALUE);
-      try (RowBlocks blocks = region.scan(request(lookup, some, times, /* descending= */ true, 1))) {
+      try (RowBlocks blocks =
+          region.scan(request(lookup, some, times, /* descending= */ true, 1))) {
         TsBlock last = blocks.next();
         end = last == null ? end : Math.min(last.getTimeByIndex(0), Long.MAX_VALUE - 1) + 1;
       }
@@ -85,7 +86,8 @@ record StoredPoints(ClusterRegions regions, SeriesTypes types) implements Collis
     while (next != null) {
       var times = new TimeRange(next, lookup.times().last());
       int rows = 0;
-      try (RowBlocks blocks = region.scan(request(lookup, series, times, /* descending= */ false, ROWS_PER_SCAN))) {
+      try (RowBlocks blocks =
+          region.scan(request(lookup, series, times, /* descending= */ false, ROWS_PER_SCAN))) {
         for (TsBlock block = blocks.next(); block != null; block = blocks.next()) {
           for (int row = 0; row < block.getPositionCount(); row++) {
             add(lookup, columns, block, row);

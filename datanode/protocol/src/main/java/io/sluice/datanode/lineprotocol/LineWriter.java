@@ -59,7 +59,12 @@ public final class LineWriter {
    * @param sharedPolicy a retention policy that shares the prefix with the default one, or null
    */
   public LineReport write(
-      SessionWriter writer, String prefix, String sharedPolicy, Precision precision, byte[] text, int length) {
+      SessionWriter writer,
+      String prefix,
+      String sharedPolicy,
+      Precision precision,
+      byte[] text,
+      int length) {
     LineOutcomes outcomes = new LineOutcomes();
     long now = stored.nearestTimestamp(wallClock.now());
     LineParser parser =

@@ -20,7 +20,9 @@ final class DeviceHistory {
 
   private boolean lacksEnd = true;
 
-  /** Whether a row had dropped digits or names. Then a stored point does not show how it was sent. */
+  /**
+   * Whether a row had dropped digits or names. Then a stored point does not show how it was sent.
+   */
   private boolean inexact;
 
   int bytes() {
