@@ -28,8 +28,6 @@ public final class InfluxApi {
    */
   private static final String VERSION = "1.8.10-sluice";
 
-  private static final String COLLISIONS_HEADER = "X-Sluice-Collided-Points";
-
   private final LineWriter lines;
 
   /** Creates the API. */
@@ -109,27 +107,24 @@ public final class InfluxApi {
   private Response write(Request request, String name) throws HttpException, StatusException {
     SessionWriter writer = request.session().writer();
     String prefix;
+    String sharedPolicy;
     Precision precision;
     try {
       String database = LinePaths.prefix(name);
       precision = Precision.named(request.head().parameter("precision"));
-      prefix =
-          request
-              .session()
-              .policyPath(database, LinePaths.policy(database, request.head().parameter("rp")));
+      String policy = LinePaths.policy(database, request.head().parameter("rp"));
+      prefix = request.session().policyPath(database, policy);
+      sharedPolicy = prefix.equals(policy) ? null : policy;
     } catch (StatusException e) {
       writer.reportMalformed(e);
       throw e;
     }
     LineReport report =
-        lines.write(writer, prefix, precision, request.body(), request.bodyLength());
+        lines.write(writer, prefix, sharedPolicy, precision, request.body(), request.bodyLength());
     if (!report.outcome().done()) {
       throw HttpException.of(report.outcome());
     }
-    Response response = withVersion(Response.empty(HttpResponseStatus.NO_CONTENT));
-    return report.collisions() == 0
-        ? response
-        : response.with(COLLISIONS_HEADER, Integer.toString(report.collisions()));
+    return withVersion(Response.empty(HttpResponseStatus.NO_CONTENT));
   }
 
   private static Response withVersion(Response response) {
