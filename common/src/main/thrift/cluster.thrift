@@ -1398,6 +1398,8 @@ struct HeartbeatReq {
   /** For the receivers of pipes: the problems of the cluster, and the longest interval of its continuous queries. Since 0.5.0. */
   8: optional list<FindingInfo> findings
   9: optional i32 summarySeconds
+  /** The IDs of the clusters that SHOW SENDERS lists, or of the first few. Since 0.7.0. */
+  10: optional list<string> senders
 }
 /** A DataNode that takes part in a region, at the address of its Raft server. */
 struct RegionPeer {

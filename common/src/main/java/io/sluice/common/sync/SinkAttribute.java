@@ -38,7 +38,7 @@ public enum SinkAttribute {
   PROXY(String::strip, "", Feature.LINK_POLICIES),
   PROXY_USER(text -> text, "", Feature.LINK_POLICIES),
   PROXY_PASSWORD(text -> text, "", Feature.LINK_POLICIES, Trait.SECRET),
-  FREE_DELIVERED(SinkValues.flag("free_delivered"), "", Feature.FREE_DELIVERED, Trait.REMOTE),
+  FREE_DELIVERED(SinkValues::freeDelivered, "", Feature.FREE_DELIVERED, Trait.REMOTE),
   MANAGED_SELECTION(String::strip, "", Feature.SENDER_MANAGEMENT),
   MANAGED_KINDS(ManagedKind::normalize, "", Feature.MANAGED_KINDS);
 

@@ -82,6 +82,12 @@ public final class SinkValues {
     };
   }
 
+  static String freeDelivered(String value) {
+    return FreeDelivered.ofWord(value)
+        .orElseThrow(() -> SinkAttribute.FREE_DELIVERED.invalid("use 'auto', 'true' or 'false'"))
+        .word();
+  }
+
   static String rate(String value) {
     long bytesPerSecond;
     try {

@@ -15,6 +15,7 @@ import io.sluice.common.rpc.SetConfigurationReq;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.FreeDelivered;
 import io.sluice.common.thread.Backoff;
 import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
@@ -265,7 +266,7 @@ public final class LeaderTasks implements AutoCloseable {
     return all.stream();
   }
 
-  /** Tells a DataNode what only the leader knows, for the heartbeats of its pipes. */
+  /** Tells a DataNode what only the leader knows, for its pipes and their heartbeats. */
   private void addProblems(HeartbeatReq heartbeat) {
     continuousQueries.failureSummary().ifPresent(heartbeat::setContinuousQueryFailure);
     long everyMs =
@@ -274,6 +275,13 @@ public final class LeaderTasks implements AutoCloseable {
             .max()
             .orElse(0);
     heartbeat
+        .setSenders(
+            group.image().senders().values().stream()
+                .filter(sender -> !sender.retired())
+                .map(sender -> sender.profile().clusterId().toString())
+                .distinct()
+                .limit(FreeDelivered.SENDERS_MAX + 1)
+                .toList())
         .setFindings(FindingConverter.toWire(problems.forReceivers()))
         .setSummarySeconds((int) Math.min(everyMs / 1_000, Integer.MAX_VALUE));
   }

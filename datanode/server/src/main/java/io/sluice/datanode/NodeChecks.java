@@ -86,6 +86,9 @@ final class NodeChecks {
   /** Takes over what only the leading ConfigNode knows. */
   void heartbeatReceived(HeartbeatReq heartbeat) {
     heartbeatAtMs = node.clock.nowMs();
+    if (heartbeat.isSetSenders()) {
+      pipes.delivered().sendersListed(heartbeat.getSenders());
+    }
     problems.set(
         ProblemCode.CONTINUOUS_QUERY, Optional.ofNullable(heartbeat.getContinuousQueryFailure()));
     problems.setCluster(
@@ -102,6 +105,7 @@ final class NodeChecks {
     Gauge.builder(
             "sluice.backup.age.seconds", () -> backupAgeMs().map(ms -> ms / 1e3).orElse(Double.NaN))
         .register(node.metrics.registry());
+    regions.disk.explainWith(pipes.delivered()::explanation);
     Map<ProblemCode, Supplier<Optional<String>>> checks = new EnumMap<>(ProblemCode.class);
     checks.put(
         ProblemCode.READ_ONLY,
@@ -120,7 +124,8 @@ final class NodeChecks {
                     () ->
                         regions.host.fullDisks().stream()
                             .findFirst()
-                            .map("the disk of %s is full"::formatted)));
+                            .map("the disk of %s is full"::formatted))
+                .map(text -> text + pipes.delivered().explanation()));
     checks.put(
         ProblemCode.BUDGET_LOW,
         () ->

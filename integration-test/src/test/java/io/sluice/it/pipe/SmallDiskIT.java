@@ -36,7 +36,7 @@ class SmallDiskIT {
   private static final int DAYS_A_DISK = DISK_BYTES / VALUE_BYTES / ROWS_A_DAY;
   private static final long DAY_MS = 86_400_000;
   private static final long START_MS = 19_000 * DAY_MS;
-  private static final String REMEDY = "ALTER SENDERS '*' SET free_delivered='true'";
+  private static final String REMEDY = "ALTER PIPESINK cloud (free_delivered='auto')";
 
   private final Disks disks = new Disks();
   private final Random random = new Random(1);
@@ -61,7 +61,8 @@ class SmallDiskIT {
         "INSERT INTO root.plant.d(time, secret) VALUES (" + START_MS + ", 7)",
         "INSERT INTO root.plant.e(time, v) VALUES (2099-01-01T00:00:00, 1)");
     collect(8 * DAYS_A_DISK);
-    theRemedyRevivesAnEdgeWithoutTheAttribute();
+    theRemedyRevivesAnEdgeThatKeepsEverything();
+    aClusterThatReceivesPipesKeepsEverything();
     anOutageUsesTheWholeDiskAfterAPowerCut();
     collect(10 * DAYS_A_DISK - days);
 
@@ -109,15 +110,34 @@ class SmallDiskIT {
         "ttl");
   }
 
-  private void theRemedyRevivesAnEdgeWithoutTheAttribute() throws Exception {
+  private void theRemedyRevivesAnEdgeThatKeepsEverything() throws Exception {
     run(edge, "ALTER PIPESINK cloud (free_delivered='false')");
     assertThat(daysUntilFull()).isLessThan(DAYS_A_DISK / 2);
+    awaitProblemWith(REMEDY);
+    run(edge, REMEDY);
+    collect(DAYS_A_DISK / 4);
+  }
+
+  private void aClusterThatReceivesPipesKeepsEverything() throws Exception {
+    cloud.run(
+        "CREATE PIPESINK site AS IoTDB (host='127.0.0.1', port=%d)"
+            .formatted(edge.port("dn_rpc_port")));
+    cloud.run("CREATE PIPE down TO site FROM (SELECT ** FROM root.setpoints)");
+    cloud.run("START PIPE down");
+    eventually(() -> assertThat(column(edge, "SHOW SENDERS", "Name")).containsExactly("cloud"));
+    assertThat(daysUntilFull()).isLessThan(DAYS_A_DISK / 2);
+    awaitProblemWith("also sends to this cluster");
+    cloud.run("DROP PIPE down");
+    eventually(() -> assertThat(column(edge, "SHOW SENDERS", "Status")).containsExactly("DROP"));
+    run(edge, "DROP SENDER cloud");
+    collect(DAYS_A_DISK / 4);
+  }
+
+  private void awaitProblemWith(String text) {
     eventually(
         () ->
-            assertThat(cloud.column("SHOW PROBLEMS WHERE Code = 'DISK_LOW'", "Remedy").toString())
-                .contains(REMEDY));
-    cloud.run(REMEDY);
-    collect(DAYS_A_DISK / 4);
+            assertThat(cloud.column("SHOW PROBLEMS WHERE Code = 'DISK_LOW'", "Text").toString())
+                .contains(text));
   }
 
   private void anOutageUsesTheWholeDiskAfterAPowerCut() throws Exception {

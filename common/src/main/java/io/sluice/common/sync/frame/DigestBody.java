@@ -1,5 +1,6 @@
 package io.sluice.common.sync.frame;
 
+import io.sluice.common.sync.Holdings;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SyncBytes;
 import io.sluice.common.sync.digest.DigestLimits;
@@ -9,16 +10,12 @@ import io.sluice.common.sync.digest.RangeHash;
 import io.sluice.common.sync.digest.RowDigest;
 import io.sluice.common.sync.digest.RowPage;
 import io.sluice.common.time.TimeRange;
-import io.sluice.common.ttl.DatabaseTtl;
 import io.sluice.common.ttl.ExpiryCutoffs;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 import org.apache.tsfile.enums.TSDataType;
 
 /** Types and bodies of the frames by which two clusters compare what they hold. */
@@ -31,6 +28,8 @@ final class DigestBody {
   private static final int ROWS = 0x1D;
   static final int TTLS_WANTED = 0x70;
   static final int TTLS = 0x71;
+  private static final int HOLDINGS_WANTED = 0x45;
+  static final int HOLDINGS = 0x46;
 
   /** Of one part; a body could not hold more names anyway. */
   private static final int NAMES_MAX = FrameLimits.OTHER_BODY_BYTES_MAX / 2;
@@ -51,6 +50,10 @@ final class DigestBody {
       return TTLS_WANTED;
     } else if (frame instanceof Frame.Ttls) {
       return TTLS;
+    } else if (frame instanceof Frame.HoldingsWanted) {
+      return HOLDINGS_WANTED;
+    } else if (frame instanceof Frame.Holds) {
+      return HOLDINGS;
     }
     return 0;
   }
@@ -81,7 +84,11 @@ final class DigestBody {
     } else if (frame instanceof Frame.TtlsWanted wanted) {
       write(wanted.asker(), out);
     } else if (frame instanceof Frame.Ttls ttls) {
-      write(ttls.cutoffs(), out);
+      ttls.cutoffs().write(out);
+    } else if (frame instanceof Frame.HoldingsWanted wanted) {
+      write(wanted.asker(), out);
+    } else if (frame instanceof Frame.Holds holds) {
+      holds.holdings().write(out);
     } else if (frame instanceof Frame.Digests digests) {
       out.writeInt(digests.hashes().size());
       for (RangeHash hash : digests.hashes()) {
@@ -124,17 +131,6 @@ final class DigestBody {
     out.writeLong(span.last());
   }
 
-  private static void write(ExpiryCutoffs cutoffs, DataOutput out) throws IOException {
-    out.writeLong(cutoffs.nowMs());
-    out.writeUTF(cutoffs.ttl().database());
-    out.writeLong(cutoffs.ttl().databaseMs());
-    out.writeInt(cutoffs.ttl().rules().size());
-    for (Map.Entry<String, Long> rule : cutoffs.ttl().rules().entrySet()) {
-      out.writeUTF(rule.getKey());
-      out.writeLong(rule.getValue());
-    }
-  }
-
   /**
    * @throws IOException for a type that is not known, or a body that breaks a rule
    */
@@ -148,7 +144,9 @@ final class DigestBody {
         yield new Frame.RowsWanted(asker, part, readSpan(in));
       }
       case TTLS_WANTED -> new Frame.TtlsWanted(readAsker(in));
-      case TTLS -> new Frame.Ttls(readCutoffs(in));
+      case TTLS -> new Frame.Ttls(ExpiryCutoffs.read(in));
+      case HOLDINGS_WANTED -> new Frame.HoldingsWanted(readAsker(in));
+      case HOLDINGS -> new Frame.Holds(Holdings.read(in));
       case DIGESTS -> {
         List<RangeHash> hashes = new ArrayList<>();
         int count = readCount(in, DigestLimits.SPANS_MAX);
@@ -230,17 +228,5 @@ final class DigestBody {
       throw new IOException(count + " of at most " + max);
     }
     return count;
-  }
-
-  private static ExpiryCutoffs readCutoffs(DataInput in) throws IOException {
-    long nowMs = in.readLong();
-    String database = in.readUTF();
-    long databaseMs = in.readLong();
-    NavigableMap<String, Long> rules = new TreeMap<>();
-    int count = readCount(in, NAMES_MAX);
-    for (int i = 0; i < count; i++) {
-      rules.put(in.readUTF(), in.readLong());
-    }
-    return new ExpiryCutoffs(new DatabaseTtl(database, databaseMs, rules), nowMs);
   }
 }

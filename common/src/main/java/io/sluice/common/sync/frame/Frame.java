@@ -11,6 +11,7 @@ import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.Coverage;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.HeartbeatInterval;
+import io.sluice.common.sync.Holdings;
 import io.sluice.common.sync.KnownSeries;
 import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.sync.PipeCondition;
@@ -484,6 +485,18 @@ public sealed interface Frame {
 
   /** Answers {@link TtlsWanted}. Later hashes on the same connection use these cutoffs. */
   record Ttls(ExpiryCutoffs cutoffs) implements FromReceiver {}
+
+  /** Asks what the receiver still has of the asker's points. Since version 8. */
+  record HoldingsWanted(Asker asker) implements FromSender, Question {}
+
+  /** Answers {@link HoldingsWanted}. */
+  record Holds(Holdings holdings) implements FromReceiver {}
+
+  /**
+   * Precedes a HEARTBEAT_ACK. The tag changes with the TTLs that can apply to the sender's points.
+   * Since version 8.
+   */
+  record RetentionTag(long tag) implements FromReceiver, OfManagement {}
 
   /** Answers {@link RowsWanted}. */
   record Rows(RowPage page) implements FromReceiver {}

@@ -150,6 +150,7 @@ final class FrameBody {
             || type == CONFLICT
             || type == RoomBody.SERIES_LIMIT
             || type == DigestBody.TTLS
+            || type == DigestBody.HOLDINGS
             || type == DropsBody.DROPS
             || type == DropsBody.REPEAT_DROP
             || type == HistoryBody.POINTS
@@ -349,6 +350,7 @@ final class FrameBody {
       case ManagementBody.DEVICES -> new Frame.Devices(DeviceReport.read(in));
       case ManagementBody.DEVICE_LIST -> new Frame.DeviceList(KnownDevices.read(in));
       case ManagementBody.BACKUPS -> ManagementBody.readBackups(in);
+      case ManagementBody.RETENTION_TAG -> new Frame.RetentionTag(in.readLong());
       case ManagementBody.INSPECTED -> ManagementBody.readInspected(in);
       case ManagementBody.PROBLEMS -> ManagementBody.readProblems(in);
       case NOTICE -> readNotice(in);

@@ -17,6 +17,7 @@ import java.util.List;
 final class ManagementBody {
   static final int DEVICES = 0x6B;
   static final int DEVICE_LIST = 0x6C;
+  static final int RETENTION_TAG = 0x47;
   static final int STATUS = 0x78;
   static final int DIRECTIVES = 0x79;
   static final int PROBLEMS = 0x7D;
@@ -32,6 +33,8 @@ final class ManagementBody {
       return INSPECTED;
     } else if (frame instanceof Frame.Backups) {
       return BACKUPS;
+    } else if (frame instanceof Frame.RetentionTag) {
+      return RETENTION_TAG;
     } else if (frame instanceof Frame.Devices) {
       return DEVICES;
     } else if (frame instanceof Frame.DeviceList) {
@@ -58,6 +61,8 @@ final class ManagementBody {
       SyncBytes.write(out, backups.rounds().history());
       out.writeLong(backups.rounds().begun());
       out.writeLong(backups.rounds().completed());
+    } else if (frame instanceof Frame.RetentionTag retention) {
+      out.writeLong(retention.tag());
     } else if (frame instanceof Frame.Problems problems) {
       out.writeLong(problems.clockMs());
       out.writeInt(problems.summarySeconds());

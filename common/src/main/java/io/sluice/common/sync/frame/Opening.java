@@ -36,8 +36,11 @@ public record Opening(int lowestVersion, int highestVersion) {
    */
   public static final int VERSION_7 = 7;
 
+  /** The version that 0.7.0 added. Its receivers say what they still have. */
+  public static final int VERSION_8 = 8;
+
   /** The highest version that this build supports. */
-  public static final int VERSION = VERSION_7;
+  public static final int VERSION = VERSION_8;
 
   public static final Opening OURS = new Opening(VERSION_MIN, VERSION);
 

@@ -2,6 +2,7 @@ package io.sluice.common.sync.manage;
 
 import io.sluice.common.feature.Feature;
 import io.sluice.common.path.PatternList;
+import io.sluice.common.sync.FreeDelivered;
 import io.sluice.common.sync.ManagedKind;
 import io.sluice.common.sync.ManagedSelection;
 import io.sluice.common.sync.PipeSelection;
@@ -69,7 +70,8 @@ public sealed interface Directive {
 
     /** Returns whether it lets the sender remove delivered points, as a TTL does. */
     public boolean freesDelivered() {
-      return attribute.equals(SinkAttribute.FREE_DELIVERED.key()) && Boolean.parseBoolean(value);
+      return attribute.equals(SinkAttribute.FREE_DELIVERED.key())
+          && FreeDelivered.ofWord(value).filter(one -> one != FreeDelivered.FALSE).isPresent();
     }
 
     /** Returns the value for a status or a column: of a long document, its start and a checksum. */

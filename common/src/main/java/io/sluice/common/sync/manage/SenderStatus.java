@@ -87,6 +87,7 @@ public record SenderStatus(
         : Optional.empty();
   }
 
+  /** Only a sender before 0.7.0 omits {@code free_delivered}, and it then frees nothing. */
   private static String defaultOf(SinkAttribute attribute) {
     return attribute == SinkAttribute.FREE_DELIVERED ? "false" : attribute.defaultText();
   }

@@ -20,6 +20,7 @@ import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.Coverage;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.HeartbeatInterval;
+import io.sluice.common.sync.Holdings;
 import io.sluice.common.sync.KnownSeries;
 import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.sync.PipeCondition;
@@ -45,7 +46,9 @@ import io.sluice.common.sync.repair.Repaired;
 import io.sluice.common.sync.repair.RowsPart;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.time.TimeSet;
 import io.sluice.common.ttl.DatabaseTtl;
+import io.sluice.common.ttl.ExpiredPoints;
 import io.sluice.common.ttl.ExpiryCutoffs;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -174,6 +177,16 @@ class FrameBytesTest {
     frames.put("ttls_wanted", new Frame.TtlsWanted(asker));
     var ttl = new DatabaseTtl("root.a", 1_000, new TreeMap<>(Map.of("root.a.d", 5L)));
     frames.put("ttls", new Frame.Ttls(new ExpiryCutoffs(ttl, 1_700)));
+    frames.put("holdings_wanted", new Frame.HoldingsWanted(asker));
+    frames.put(
+        "holdings",
+        new Frame.Holds(
+            new Holdings(
+                9,
+                new ExpiryCutoffs(ttl, 1_700),
+                new ExpiredPoints(3, Map.of(7, 4L)),
+                TimeSet.of(new TimeRange(5, 6)))));
+    frames.put("retention_tag", new Frame.RetentionTag(-2));
     frames.put("digests", new Frame.Digests(List.of(new RangeHash(7, 8, 9), RangeHash.tooMany())));
     frames.put(
         "rows",

@@ -6,6 +6,7 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +38,7 @@ public final class DiskSpace {
   private final MonotonicClock clock;
   private volatile Memory memory = Memory.NONE;
   private volatile Backlog backlog = Backlog.NONE;
+  private volatile Supplier<String> explanation = () -> "";
   private long checkedAtMs = Long.MIN_VALUE;
   private boolean warned;
 
@@ -132,6 +134,11 @@ public final class DiskSpace {
     backlog = unsent;
   }
 
+  /** Appends a text to the messages about a full disk from now on. It must not block. */
+  public void explainWith(Supplier<String> text) {
+    explanation = text;
+  }
+
   /** Whether writes are refused. */
   public boolean readOnly() {
     return refusal().isPresent();
@@ -151,7 +158,9 @@ public final class DiskSpace {
 
   /** Returns why writes are refused, without figures that keep changing. */
   public Optional<String> reason() {
-    return readOnly() ? Optional.of(full ? DISK_FULL : BACKLOG_FULL) : Optional.empty();
+    return readOnly()
+        ? Optional.of(full ? DISK_FULL + explanation.get() : BACKLOG_FULL)
+        : Optional.empty();
   }
 
   /** Returns how many bytes can be written before writes are refused. */
@@ -229,7 +238,8 @@ public final class DiskSpace {
    */
   private void say(String why) {
     boolean before = refusal != null;
-    refusal = why == null ? null : READ_ONLY + why + backlog.text();
+    refusal =
+        why == null ? null : READ_ONLY + why + backlog.text() + (full ? explanation.get() : "");
     if (before != (refusal != null)) {
       LOG.warn(
           "{} bytes free on the data disk: {}",

@@ -59,10 +59,14 @@ public record DirectiveExecutor(
         settings.stream().map(one -> new Attribute(one.attribute(), one.value())).toList());
     List<ParsedSetting> parsed = new ArrayList<>();
     // What the sender has chosen itself needs no opt-in.
-    boolean frees = PipeConverter.freesDelivered(pipe);
+    String frees = PipeConverter.freeDelivered(pipe).word();
     for (ParsedSetting one :
         parser.parse(
-            settings.stream().filter(setting -> !(frees && setting.freesDelivered())).toList())) {
+            settings.stream()
+                .filter(
+                    setting ->
+                        !(setting.freesDelivered() && setting.value().equalsIgnoreCase(frees)))
+                .toList())) {
       parsed.add(
           one.setting().needs().filter(ManagedKind::isOfCollectors).isPresent()
               ? withCollectors(one.setting(), optIn)

@@ -6,6 +6,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.ManagedKind;
 import io.sluice.common.sync.ManagedSelection;
+import io.sluice.common.sync.SinkAttribute;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.OptIn;
@@ -14,6 +15,7 @@ import io.sluice.common.sync.manage.Outcomes;
 import io.sluice.common.sync.manage.SenderStatus;
 import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.datanode.pipe.PipeConverter;
 import io.sluice.datanode.pipe.PipeService;
 import io.sluice.datanode.statement.pipe.ManagedSettings;
 import io.sluice.datanode.task.BackgroundTasks;
@@ -264,6 +266,7 @@ public final class ManagementAgent implements PipeManagement, AutoCloseable {
   private SenderStatus statusOf(PipeInfo pipe) {
     Agenda agenda = agendas.get(pipe.getNumber());
     Map<String, String> settings = ManagedSettings.of(pipe);
+    settings.put(SinkAttribute.FREE_DELIVERED.key(), PipeConverter.freeDelivered(pipe).word());
     for (ManagedKind kind : ManagedKind.SETTINGS) {
       ports
           .directed()

@@ -9,11 +9,11 @@ import io.sluice.common.rpc.PipeSinkInfo;
 import io.sluice.common.rpc.PipeStatus;
 import io.sluice.common.rpc.PipeTable;
 import io.sluice.common.sync.Compression;
+import io.sluice.common.sync.FreeDelivered;
 import io.sluice.common.sync.HeartbeatInterval;
 import io.sluice.common.sync.Linger;
 import io.sluice.common.sync.LinkAttributes;
 import io.sluice.common.sync.LinkPolicy;
-import io.sluice.common.sync.SinkAttribute;
 import io.sluice.datanode.pipe.core.KnownPipe;
 import io.sluice.datanode.pipe.core.KnownPipes;
 import io.sluice.sync.sender.config.PipeSpec;
@@ -103,7 +103,10 @@ public final class PipeConverter {
 
   /** Returns whether the sink of a pipe lets the sender free delivered points. */
   public static boolean freesDelivered(PipeInfo pipe) {
-    return Boolean.parseBoolean(
-        new LinkAttributes(pipe.getSink().getLinkAttributes()).get(SinkAttribute.FREE_DELIVERED));
+    return freeDelivered(pipe) != FreeDelivered.FALSE;
+  }
+
+  public static FreeDelivered freeDelivered(PipeInfo pipe) {
+    return FreeDelivered.of(new LinkAttributes(pipe.getSink().getLinkAttributes()));
   }
 }

@@ -1,11 +1,11 @@
 package io.sluice.datanode.pipe;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.PipeInfo;
-import io.sluice.common.sync.LinkAttributes;
-import io.sluice.common.sync.SinkAttribute;
 import io.sluice.datanode.pipe.outgoing.PipeBaselines;
 import io.sluice.datanode.pipe.plan.DeliveredPoints;
+import io.sluice.datanode.pipe.plan.FreeingSinks;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.region.replica.LocalRegions;
 import io.sluice.sync.sender.SyncSender;
@@ -13,6 +13,7 @@ import io.sluice.sync.sender.config.PipeSpec;
 import io.sluice.sync.sender.report.Shipped;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Combines the pipe table with the positions of the pipes, for the rules of {@link
@@ -24,17 +25,26 @@ record PipeDeliveries(
     PipeBaselines baselines,
     StoredPositions positions,
     int nodeId) {
-  /** Returns whether some sink has {@code free_delivered}, with either value. */
-  boolean anyHasAttribute() {
+  /** Returns the sinks that have a pipe. */
+  List<FreeingSinks.Sink> sinks() {
     return table.pipes().stream()
-        .anyMatch(
-            pipe ->
-                new LinkAttributes(pipe.getSink().getLinkAttributes())
-                    .names(SinkAttribute.FREE_DELIVERED));
+        .map(
+            pipe -> {
+              PipeSpec spec = PipeConverter.spec(pipe);
+              return new FreeingSinks.Sink(
+                  spec.sinkName(),
+                  PipeConverter.freeDelivered(pipe),
+                  spec.receiverCluster()
+                      .or(() -> sender.lastClusterAt(new HostPort(spec.host(), spec.port()))));
+            })
+        .toList();
   }
 
-  boolean anyFrees() {
-    return table.pipes().stream().anyMatch(PipeConverter::freesDelivered);
+  Optional<PipeSpec> spec(long pipeNumber) {
+    return table.pipes().stream()
+        .filter(pipe -> pipe.getNumber() == pipeNumber)
+        .findAny()
+        .map(PipeConverter::spec);
   }
 
   /**
@@ -57,22 +67,24 @@ record PipeDeliveries(
                   pipes.add(
                       new DeliveredPoints.Pipe(
                           spec.number(),
+                          spec.name(),
                           spec.scope(),
-                          PipeConverter.freesDelivered(pipe),
+                          PipeConverter.freeDelivered(pipe),
                           baselines.of(spec.number(), region),
                           position.at().index(),
-                          position.receiver())));
+                          position.receiver(),
+                          position.report())));
     }
     return List.copyOf(pipes);
   }
 
   /**
    * Stores the positions that this node follows. It would not notice if a receiver went back while
-   * no pipe frees, or while another node leads.
+   * the cluster may not free, or while another node leads.
    */
-  void save(LocalRegions regions, Catalog catalog) {
+  void save(boolean mayFree, LocalRegions regions, Catalog catalog) {
     positions.save(
-        anyFrees() ? table.pipes().stream().map(PipeConverter::spec).toList() : List.of(),
+        mayFree ? table.pipes().stream().map(PipeConverter::spec).toList() : List.of(),
         id ->
             regions
                 .find(id)

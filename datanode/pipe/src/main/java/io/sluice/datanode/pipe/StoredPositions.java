@@ -2,12 +2,16 @@ package io.sluice.datanode.pipe;
 
 import io.sluice.common.continuous.LogPosition;
 import io.sluice.common.file.StateFile;
+import io.sluice.common.sync.Holdings;
+import io.sluice.common.value.Fields;
+import io.sluice.datanode.pipe.plan.ReceiverReport;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.sync.sender.config.PipeSpec;
 import io.sluice.sync.sender.report.Shipped;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the positions of pipes across restarts, so that an edge can free delivered files while its
- * receiver is unreachable. They never decide what a pipe sends. Thread-safe.
+ * Keeps the positions of pipes and the reports of their receivers across restarts, so that an edge
+ * can free delivered files while its receiver is unreachable. They never decide what a pipe sends.
+ * Thread-safe.
  */
 final class StoredPositions {
   private static final Logger LOG = LoggerFactory.getLogger("sync.sender");
@@ -33,8 +38,9 @@ final class StoredPositions {
   private boolean due;
 
   /** What a receiver had at the last contact. IoTDB has no cluster ID. */
-  record Position(LogPosition at, Optional<UUID> receiver) {
-    static final Position NONE = new Position(new LogPosition(0, 0), Optional.empty());
+  record Position(LogPosition at, Optional<UUID> receiver, Optional<ReceiverReport> report) {
+    static final Position NONE =
+        new Position(new LogPosition(0, 0), Optional.empty(), Optional.empty());
   }
 
   private record Key(UUID pipe, UUID region) {}
@@ -57,9 +63,23 @@ final class StoredPositions {
               new LogPosition(Long.parseLong(fields[2]), Long.parseLong(fields[3])),
               Optional.of(fields[4])
                   .filter(text -> !text.equals(NO_RECEIVER))
-                  .map(UUID::fromString)));
+                  .map(UUID::fromString),
+              fields.length > 5 ? Optional.of(parseReport(fields)) : Optional.empty()));
     }
     return positions;
+  }
+
+  private static ReceiverReport parseReport(String[] fields) {
+    return new ReceiverReport(
+        Fields.decode(Base64.getDecoder().decode(fields[7]), Holdings::read),
+        Long.parseLong(fields[5]),
+        Long.parseLong(fields[6]));
+  }
+
+  private static String textOf(ReceiverReport report) {
+    byte[] holdings = Fields.bytesOf(Fields.encode(report.holdings()::write));
+    return " %s %s %s"
+        .formatted(report.believed(), report.atMs(), Base64.getEncoder().encodeToString(holdings));
   }
 
   /** A position is valid only for the same pipe and the same destination. */
@@ -87,7 +107,8 @@ final class StoredPositions {
           key,
           new Position(
               new LogPosition(index, image.epochs().numberAt(index)),
-              Optional.ofNullable(shipped.receiver())));
+              Optional.ofNullable(shipped.receiver()),
+              positions.getOrDefault(key, Position.NONE).report));
       long savedIndex = valid(saved.get(key), image).at.index();
       // Streamed rows advance a position constantly, which is not worth a write to flash memory.
       due |=
@@ -95,6 +116,14 @@ final class StoredPositions {
               || image.firstFileAfter(savedIndex).filter(next -> next.end() <= index).isPresent();
     }
     return valid(positions.get(key), image);
+  }
+
+  /** Notes the latest report of a pipe that has a position, or that it cannot get one. */
+  synchronized void reported(PipeSpec pipe, UUID region, Optional<ReceiverReport> report) {
+    positions.computeIfPresent(
+        new Key(identity(pipe), region),
+        (key, known) -> new Position(known.at, known.receiver, report));
+    due = true;
   }
 
   /** A restored region reuses the indexes that it has lost. */
@@ -122,13 +151,14 @@ final class StoredPositions {
     positions.forEach(
         (key, position) ->
             text.append(
-                "%s %s %s %s %s\n"
+                "%s %s %s %s %s%s\n"
                     .formatted(
                         key.pipe,
                         key.region,
                         position.at.index(),
                         position.at.epoch(),
-                        position.receiver.map(UUID::toString).orElse(NO_RECEIVER))));
+                        position.receiver.map(UUID::toString).orElse(NO_RECEIVER),
+                        position.report.map(StoredPositions::textOf).orElse(""))));
     try {
       file.write(text);
       saved = Map.copyOf(positions);

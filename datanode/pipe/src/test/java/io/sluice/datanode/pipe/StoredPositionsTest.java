@@ -2,9 +2,11 @@ package io.sluice.datanode.pipe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.sync.Holdings;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.sync.Route;
 import io.sluice.common.time.TimeRange;
+import io.sluice.datanode.pipe.plan.ReceiverReport;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.image.Change;
 import io.sluice.storage.region.image.RegionImage;
@@ -14,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,6 +70,19 @@ class StoredPositionsTest {
     assertThat(afterRestart(pipe(2, "cloud"), IMAGE)).isZero();
     assertThat(afterRestart(pipe(1, "other"), IMAGE)).isZero();
     assertThat(afterRestart(PIPE, RegionImage.EMPTY)).isZero();
+  }
+
+  @Test
+  void aReportOutlastsLaterPositionsAndARestart() {
+    var report = Optional.of(new ReceiverReport(Holdings.nothingOf("root.a"), 6, 1_000));
+    var positions = new StoredPositions(folder.resolve("positions"));
+    positions.update(PIPE, at(6, CLOUD), REGION, IMAGE);
+    positions.reported(PIPE, REGION, report);
+    positions.update(PIPE, at(7, CLOUD), REGION, IMAGE);
+    positions.save(List.of(PIPE), region -> true);
+
+    var restarted = new StoredPositions(folder.resolve("positions"));
+    assertThat(restarted.update(PIPE, at(0, null), REGION, IMAGE).report()).isEqualTo(report);
   }
 
   @Test

@@ -63,6 +63,17 @@ public record SourceState(
         .reduce(agreedUpTo(claimant), Math::max);
   }
 
+  /** Returns where the next session of a pipe would start, if its sender has lost nothing. */
+  public long startOf(long pipeNumber, List<UUID> targets) {
+    if (checkpoint == null) {
+      return 0;
+    }
+    var log = new Timeline(pipeNumber, checkpoint.epochs(), Long.MAX_VALUE);
+    return Handshake.decide(log, checkpoint, targets, positions) instanceof Handshake.Start start
+        ? start.position()
+        : 0;
+  }
+
   /** Returns what is known to be delivered of the log of a sender. */
   public Coverages coverages(Claimant claimant) {
     return hasLostEntries(claimant)

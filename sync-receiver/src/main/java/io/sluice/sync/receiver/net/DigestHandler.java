@@ -1,11 +1,15 @@
 package io.sluice.sync.receiver.net;
 
+import io.sluice.common.sync.Holdings;
 import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.DigestSpans;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Refusal;
+import io.sluice.sync.receiver.core.SourceState;
 import io.sluice.sync.receiver.port.TargetDigests;
+import io.sluice.sync.receiver.port.TargetRegion;
 import io.sluice.sync.receiver.port.TargetUnavailableException;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -34,17 +38,21 @@ final class DigestHandler {
   static boolean isFor(Frame.FromSender frame) {
     return frame instanceof Frame.DigestsWanted
         || frame instanceof Frame.RowsWanted
-        || frame instanceof Frame.TtlsWanted;
+        || frame instanceof Frame.TtlsWanted
+        || frame instanceof Frame.HoldingsWanted;
   }
 
   /**
    * @param frame one of those {@link #isFor} is true of
    */
   Frame.FromReceiver answer(Frame.FromSender frame) throws TargetUnavailableException {
-    Frame.Asker asking = askerOf(frame);
+    Frame.Asker asking = ((Frame.Question) frame).asker();
     if (!asking.equals(asker)) {
       asker = asking;
       digests = host.cluster().digests(asker.source().clusterId());
+    }
+    if (frame instanceof Frame.HoldingsWanted) {
+      return new Frame.Holds(holdings());
     }
     Optional<String> database = fed.databaseOf(asker);
     if (database.isEmpty()) {
@@ -63,13 +71,16 @@ final class DigestHandler {
     }
   }
 
-  private static Frame.Asker askerOf(Frame.FromSender frame) {
-    if (frame instanceof Frame.DigestsWanted wanted) {
-      return wanted.asker();
-    }
-    return frame instanceof Frame.RowsWanted wanted
-        ? wanted.asker()
-        : ((Frame.TtlsWanted) frame).asker();
+  private Holdings holdings() throws TargetUnavailableException {
+    String database = host.cluster().existingDatabase(asker.database()).orElse(null);
+    List<TargetRegion> targets = database == null ? List.of() : host.cluster().targets(database);
+    SourceState state =
+        targets.isEmpty() ? SourceState.NONE : new SourceTargets(asker.source(), targets).read();
+    long position =
+        state.startOf(asker.pipeNumber(), targets.stream().map(TargetRegion::id).toList());
+    return position == 0
+        ? Holdings.nothingOf(asker.database())
+        : digests.holdings(database, asker.database(), position);
   }
 
   private Frame.FromReceiver held(Frame.FromSender frame, String database)

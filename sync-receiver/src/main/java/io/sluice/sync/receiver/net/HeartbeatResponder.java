@@ -27,6 +27,7 @@ final class HeartbeatResponder {
   private List<HostPort> named = List.of();
 
   private BackupRounds reported = BackupRounds.NONE;
+  private long tagged;
 
   HeartbeatResponder(
       SessionHost host,
@@ -54,6 +55,13 @@ final class HeartbeatResponder {
     if (!backups.equals(reported) && replies.version() >= Opening.VERSION_6) {
       replies.send(new Frame.Backups(backups));
       reported = backups;
+    }
+    if (replies.version() >= Opening.VERSION_8) {
+      long tag = host.cluster().retentionTag(sender.prefix().isEmpty() ? "root" : sender.prefix());
+      if (tag != tagged) {
+        replies.send(new Frame.RetentionTag(tag));
+        tagged = tag;
+      }
     }
     List<HostPort> addresses = host.cluster().clientAddresses();
     var ack = new Frame.HeartbeatAck(addresses.equals(named) ? List.of() : addresses);

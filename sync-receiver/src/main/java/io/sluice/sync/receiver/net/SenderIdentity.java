@@ -115,6 +115,8 @@ final class SenderIdentity {
       return lackingToCompare(wanted.asker(), Stream.of(wanted.part()));
     } else if (frame instanceof Frame.TtlsWanted wanted) {
       return lacking(wanted.asker().database(), Act.COMPARE);
+    } else if (frame instanceof Frame.HoldingsWanted wanted) {
+      return lacking(wanted.asker().database(), Act.WRITE);
     } else if (frame instanceof Frame.CorruptWanted wanted) {
       return lacking(wanted.asker().database(), Act.WRITE);
     } else if (frame instanceof Frame.UnselectedWanted wanted) {

@@ -77,6 +77,13 @@ public interface TargetCluster {
     return BackupRounds.NONE;
   }
 
+  /**
+   * Returns a number that changes with the TTLs below a path, and is 0 without any. Does not block.
+   */
+  default long retentionTag(String path) {
+    return 0;
+  }
+
   /** Returns whether a backup may have begun that {@link #backups} lacks. Does not block. */
   default boolean mayHaveMissedBackup() {
     return false;

@@ -1,5 +1,6 @@
 package io.sluice.sync.receiver.port;
 
+import io.sluice.common.sync.Holdings;
 import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.DigestSpans;
 import io.sluice.common.sync.digest.RangeHash;
@@ -23,4 +24,11 @@ public interface TargetDigests {
    * that expire during a comparison would change the hashes at this end only.
    */
   ExpiryCutoffs fixCutoffs(String database);
+
+  /**
+   * Returns what a database still has of the points below a path.
+   *
+   * @param position see {@link Holdings}
+   */
+  Holdings holdings(String database, String path, long position) throws TargetUnavailableException;
 }

@@ -2,6 +2,7 @@ package io.sluice.sync.receiver.port;
 
 import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.AppliedPosition;
+import io.sluice.common.sync.Holdings;
 import io.sluice.common.sync.Overlap;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SeriesConflict;
@@ -17,7 +18,9 @@ import io.sluice.common.sync.digest.RowDigest;
 import io.sluice.common.sync.digest.RowPage;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.time.TimeSet;
 import io.sluice.common.ttl.DatabaseTtl;
+import io.sluice.common.ttl.ExpiredPoints;
 import io.sluice.common.ttl.ExpiryCutoffs;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -198,6 +201,11 @@ public final class FakeTargetCluster implements TargetCluster, ChangesetSplitter
       public ExpiryCutoffs fixCutoffs(String database) {
         return new ExpiryCutoffs(
             new DatabaseTtl(database, DatabaseTtl.FOREVER, new TreeMap<>()), 0);
+      }
+
+      @Override
+      public Holdings holdings(String database, String path, long position) {
+        return new Holdings(position, fixCutoffs(database), ExpiredPoints.NONE, TimeSet.EMPTY);
       }
 
       @Override

@@ -203,7 +203,9 @@ public final class DigestLink implements AutoCloseable {
     if (question instanceof Frame.History && connection.version() < Opening.VERSION_4) {
       throw new IOException(named() + " is older than version 0.3.0. Upgrade the receiver.");
     }
-    terms.requireUnrestricted();
+    if (!isShort(question)) {
+      terms.requireUnrestricted();
+    }
     long questionBytes = FrameEncoder.lengthBytes(question);
     Backoff busy = null;
     while (true) {
@@ -227,6 +229,13 @@ public final class DigestLink implements AutoCloseable {
       }
       busy.pause(e -> new IOException("this node is closing", e));
     }
+  }
+
+  /** These decide whether an edge may free points, so they travel when heartbeats do. */
+  private static boolean isShort(Frame.FromSender question) {
+    return question instanceof Frame.HoldingsWanted
+        || question instanceof Frame.TtlsWanted
+        || question instanceof Frame.CorruptWanted;
   }
 
   private static Frame.FromSender withoutTypes(Frame.FromSender question) {

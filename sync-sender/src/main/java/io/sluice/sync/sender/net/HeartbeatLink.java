@@ -107,6 +107,8 @@ public final class HeartbeatLink {
   /** What the receiver has reported on the present connection. */
   private BackupRounds backups = BackupRounds.NONE;
 
+  private long retentionTag;
+
   private boolean first = true;
   private boolean provisional;
 
@@ -321,6 +323,8 @@ public final class HeartbeatLink {
       pipe.overwritten(shared);
     } else if (frame instanceof Frame.Backups report && receiver != null) {
       backups = report.rounds();
+    } else if (frame instanceof Frame.RetentionTag retention && receiver != null) {
+      retentionTag = retention.tag();
     } else if (frame instanceof Frame.Directives directives && receiver != null) {
       pipe.directed(receiver, directives.open());
     } else if (frame instanceof Frame.DeviceList list && receiver != null) {
@@ -368,6 +372,7 @@ public final class HeartbeatLink {
   private void answered(Frame.HeartbeatAck ack) {
     schedule.answered(introduction.interval());
     reception = Reception.ACCEPTED;
+    terms.retentionTagged(retentionTag);
     if (!closed) {
       pipe.answered(backups);
     }
@@ -412,6 +417,7 @@ public final class HeartbeatLink {
     connection = null;
     used = false;
     backups = BackupRounds.NONE;
+    retentionTag = 0;
     problemFrames.forget();
     answerFrames.disconnected();
     receiver = null;

@@ -110,6 +110,9 @@ class SettingParserTest {
     assertThat(ParsedSetting.obstacle(on, OPT_IN, Optional.empty())).isEmpty();
     assertThat(ParsedSetting.obstacle(on, withoutTtl, Optional.empty()))
         .contains(ManagedKind.TTL.notAllowed());
+    assertThat(
+            ParsedSetting.obstacle(parse("free_delivered", "auto"), withoutTtl, Optional.empty()))
+        .contains(ManagedKind.TTL.notAllowed());
     assertThat(ParsedSetting.obstacle(on, sendingMore, Optional.empty()).orElseThrow())
         .contains("outside");
     assertThat(

@@ -1,7 +1,9 @@
 package io.sluice.datanode.pipe.incoming;
 
+import io.sluice.common.continuous.LogPosition;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.Holdings;
 import io.sluice.common.sync.digest.DigestLimits;
 import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.DigestSpans;
@@ -10,9 +12,15 @@ import io.sluice.common.sync.digest.RowDigest;
 import io.sluice.common.sync.digest.RowPage;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.TimeScale;
+import io.sluice.common.time.TimeSet;
+import io.sluice.common.ttl.ExpiredPoints;
 import io.sluice.common.ttl.ExpiryCutoffs;
+import io.sluice.datanode.request.CorruptFilesRequest;
 import io.sluice.datanode.request.DigestRequest;
+import io.sluice.datanode.request.RemovalHistoryRequest;
 import io.sluice.datanode.routing.ClusterRegions;
+import io.sluice.datanode.routing.RegionAccess;
+import io.sluice.storage.change.RemovalHistory;
 import io.sluice.storage.digest.DigestAnswer;
 import io.sluice.storage.digest.DigestQuery;
 import io.sluice.storage.digest.SpanDigest;
@@ -20,7 +28,9 @@ import io.sluice.sync.receiver.port.TargetDigests;
 import io.sluice.sync.receiver.port.TargetUnavailableException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.ToLongFunction;
@@ -39,9 +49,7 @@ final class CatalogDigests implements TargetDigests {
     this.scale = scale;
     this.regions = regions;
     this.sender = sender;
-    this.firstShownTime =
-        device ->
-            scale.toCoarse(new TimeRange(regions.firstShownTime(device), Long.MAX_VALUE)).first();
+    this.firstShownTime = device -> coarseFrom(regions.firstShownTime(device));
   }
 
   @Override
@@ -49,6 +57,41 @@ final class CatalogDigests implements TargetDigests {
     ExpiryCutoffs cutoffs = regions.cutoffs(database);
     firstShownTime = device -> cutoffs.firstShownTime(device, scale.coarse());
     return cutoffs;
+  }
+
+  @Override
+  public Holdings holdings(String database, String path, long position)
+      throws TargetUnavailableException {
+    ExpiredPoints expired = ExpiredPoints.NONE;
+    List<TimeRange> lost = new ArrayList<>();
+    try {
+      for (RegionAccess region : regions.regions(database)) {
+        RemovalHistory history =
+            region.ask(
+                new RemovalHistoryRequest(
+                    new RemovalHistory.Query(List.of(), LogPosition.START, 0)));
+        // Old files do not record what has expired, and only the present TTL can tell.
+        if (history.expired().ofAll() != Long.MAX_VALUE) {
+          expired = expired.union(history.expired());
+        }
+        history.drops().forEach(drop -> lost.add(drop.rows()));
+        region.ask(new CorruptFilesRequest(sender)).forEach(file -> lost.add(file.times()));
+      }
+    } catch (StatusException e) {
+      throw new TargetUnavailableException("database " + database + ": " + e.getMessage(), e);
+    }
+    Map<Integer, Long> byDevice = new HashMap<>(expired.byDevice());
+    byDevice.replaceAll((device, time) -> coarseFrom(time));
+    return new Holdings(
+        position,
+        regions.cutoffs(database).below(path),
+        new ExpiredPoints(coarseFrom(expired.ofAll()), byDevice),
+        new TimeSet(lost.stream().map(scale::toCoarse).toList()));
+  }
+
+  /** Returns the first of the sender's timestamps that is not before a time of this cluster. */
+  private long coarseFrom(long time) {
+    return scale.toCoarse(new TimeRange(time, Long.MAX_VALUE)).first();
   }
 
   @Override

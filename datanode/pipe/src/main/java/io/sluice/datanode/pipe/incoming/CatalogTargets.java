@@ -12,10 +12,12 @@ import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.BackupRounds;
+import io.sluice.common.sync.KnownSeries;
 import io.sluice.common.sync.Source;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeScale;
+import io.sluice.common.ttl.DatabaseTtl;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
@@ -35,11 +37,13 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -142,6 +146,27 @@ public final class CatalogTargets implements TargetCluster {
         ? BackupRounds.NONE
         : new BackupRounds(
             UUID.fromString(rounds.getHistory()), rounds.getBegun(), rounds.getCompleted());
+  }
+
+  @Override
+  public long retentionTag(String path) {
+    Catalog catalog = regions.catalog();
+    Stream<Map.Entry<String, Long>> rules =
+        Stream.of(catalog.getTtlRules(), catalog.getReceivedTtlRules())
+            .filter(Objects::nonNull)
+            .flatMap(byPath -> byPath.entrySet().stream());
+    Stream<Map.Entry<String, Long>> databases =
+        catalog.getDatabases().stream()
+            .filter(database -> database.getTtlMs() != DatabaseTtl.FOREVER)
+            .map(database -> Map.entry(database.getName() + ".**", database.getTtlMs()));
+    String below = path + ".";
+    return Stream.concat(rules, databases)
+        .filter(
+            ttl ->
+                ttl.getKey().startsWith(below)
+                    || below.regionMatches(0, ttl.getKey(), 0, ttl.getKey().length() - 2))
+        .mapToLong(ttl -> KnownSeries.hash(ttl.getKey() + " " + ttl.getValue()))
+        .sum();
   }
 
   @Override

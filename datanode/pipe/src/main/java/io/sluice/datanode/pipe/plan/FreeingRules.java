@@ -51,8 +51,9 @@ public final class FreeingRules {
    * A region that may free points.
    *
    * @param backedUpTo a restored receiver would need the files after this log index
+   * @param inContact false if a receiver cannot be asked, and so may be lost
    */
-  public record Region(UUID id, FreeingPlan plan, long backedUpTo) {}
+  public record Region(UUID id, FreeingPlan plan, long backedUpTo, boolean inContact) {}
 
   private record Candidate(Region region, FreeingPlan.Offer offer) {
     boolean lacksBackup() {
@@ -62,7 +63,8 @@ public final class FreeingRules {
 
   /**
    * Returns the accepted offers by region: those with a backup first, and the oldest of them first.
-   * Points without a backup go only if it is urgent.
+   * Points without a backup, and those of a receiver that is out of contact, go only if it is
+   * urgent.
    *
    * @param recentAfter the same applies to later points, which continuous queries may still need
    */
@@ -82,7 +84,8 @@ public final class FreeingRules {
             - negligibleBytes(space.totalBytes);
     long bytes = 0;
     for (Candidate one : candidates) {
-      long wanted = one.lacksBackup() ? space.urgentBytes() : space.missingBytes();
+      long wanted =
+          one.lacksBackup() || !one.region.inContact ? space.urgentBytes() : space.missingBytes();
       if (one.offer.cutoff() > recentAfter) {
         wanted = Math.min(space.urgentBytes(), worthwhile);
       }

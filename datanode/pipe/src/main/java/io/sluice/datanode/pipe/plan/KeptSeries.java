@@ -14,23 +14,23 @@ import java.util.stream.Stream;
  * The series whose delivered points may not be freed. It is a view, because they can be very many.
  */
 public final class KeptSeries extends AbstractSet<SeriesKey> {
-  private final Set<SeriesKey> received;
+  private final Set<SeriesKey> named;
   private final List<OmittedSeries> omitted;
 
   /**
    * Creates the view.
    *
-   * @param received series that have come from a receiver
+   * @param named series that have come from a receiver, or of which it keeps other times
    * @param omitted for each pipe
    */
-  KeptSeries(Set<SeriesKey> received, List<OmittedSeries> omitted) {
-    this.received = received;
+  KeptSeries(Set<SeriesKey> named, List<OmittedSeries> omitted) {
+    this.named = named;
     this.omitted = omitted;
   }
 
   /** Returns at least the series that only one of the two sets has. */
   public Stream<SeriesKey> changedSince(KeptSeries before) {
-    if (omitted.size() != before.omitted.size() || !received.equals(before.received)) {
+    if (omitted.size() != before.omitted.size() || !named.equals(before.named)) {
       return Stream.concat(stream(), before.stream());
     }
     return IntStream.range(0, omitted.size())
@@ -44,19 +44,18 @@ public final class KeptSeries extends AbstractSet<SeriesKey> {
   }
 
   private boolean isKept(SeriesKey key, int byPipes) {
-    return received.contains(key)
-        || omitted.stream().limit(byPipes).anyMatch(one -> one.holds(key));
+    return named.contains(key) || omitted.stream().limit(byPipes).anyMatch(one -> one.holds(key));
   }
 
   @Override
   public boolean isEmpty() {
-    return received.isEmpty() && omitted.stream().allMatch(one -> one.heldCount() == 0);
+    return named.isEmpty() && omitted.stream().allMatch(one -> one.heldCount() == 0);
   }
 
   @Override
   public Stream<SeriesKey> stream() {
     return Stream.concat(
-        received.stream(),
+        named.stream(),
         IntStream.range(0, omitted.size())
             .boxed()
             .flatMap(

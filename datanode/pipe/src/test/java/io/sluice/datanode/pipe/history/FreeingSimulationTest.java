@@ -12,7 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("essential")
 class FreeingSimulationTest {
   private static final List<Event> FREQUENT =
-      List.of(Event.WRITE, Event.WRITE, Event.SEAL, Event.SEAL, Event.DELIVER, Event.FREE);
+      List.of(
+          Event.WRITE, Event.WRITE, Event.SEAL, Event.SEAL, Event.DELIVER, Event.FREE, Event.FREE);
 
   @TempDir(factory = InMemory.class)
   Path folder;

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.AppliedPosition;
+import io.sluice.common.sync.FreeDelivered;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.rows.SeriesPoints;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.pipe.FileSurveys;
 import io.sluice.datanode.pipe.plan.DeliveredPoints;
@@ -142,9 +144,19 @@ class WaitingChoiceTest {
                 edge,
                 List.of(
                     new DeliveredPoints.Pipe(
-                        1, pipe.scope(), true, Baseline.NONE, position, Optional.of(cloud.id()))),
-                TimeRange.before(100))
-            .orElseThrow();
+                        1,
+                        "p",
+                        pipe.scope(),
+                        FreeDelivered.TRUE,
+                        Baseline.NONE,
+                        position,
+                        Optional.of(cloud.id()),
+                        Optional.empty())),
+                TimeRange.before(100),
+                0,
+                TimePrecision.MILLISECOND)
+            .all()
+            .getFirst();
     LogEntry.ExpiryOfPoints order =
         plan.next(new FreeingPlan.Offer(position, 100, 0), Long.MAX_VALUE / 2).orElseThrow();
     assertThat(LogEntryBytes.encode(order)).hasSizeLessThan(200);

@@ -1,23 +1,37 @@
 package io.sluice.datanode.pipe.plan;
 
+import static io.sluice.common.sync.FreeDelivered.AUTO;
+import static io.sluice.common.sync.FreeDelivered.FALSE;
+import static io.sluice.common.sync.FreeDelivered.TRUE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.AppliedPosition;
+import io.sluice.common.sync.FreeDelivered;
+import io.sluice.common.sync.Holdings;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.Source;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.time.TimeSet;
+import io.sluice.common.ttl.DatabaseTtl;
+import io.sluice.common.ttl.ExpiredPoints;
+import io.sluice.common.ttl.ExpiryCutoffs;
+import io.sluice.datanode.pipe.plan.FreeingObstacle.Cause;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.Baseline;
+import io.sluice.storage.region.FreeablePoints;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.image.Change;
 import io.sluice.storage.region.image.RegionImage;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * others.
  */
 class DeliveredPointsTest {
+  private static final long HOUR_MS = 3_600_000;
   private static final UUID CLOUD = new UUID(0, 1);
   private static final SeriesKey SERIES = new SeriesKey("root.a.d", "s");
   private static final SealedFile LOCAL = file(Route.HERE);
@@ -36,37 +51,95 @@ class DeliveredPointsTest {
   }
 
   private static DeliveredPoints.Pipe pipe(
-      String pattern, boolean frees, long position, Baseline baseline) {
+      String pattern, FreeDelivered frees, long position, Baseline baseline, Holdings... held) {
     return new DeliveredPoints.Pipe(
         position,
+        "p" + position,
         PipeScope.from(0)
             .with(new PipeSelection(List.of(PathPattern.parse(pattern)), TimeRange.ALL)),
         frees,
         baseline,
         position,
-        Optional.of(CLOUD));
+        Optional.of(CLOUD),
+        Stream.of(held).map(one -> new ReceiverReport(one, 9, 0)).findAny());
   }
 
   private static DeliveredPoints.Pipe freeing(String pattern) {
-    return pipe(pattern, /* frees= */ true, 9, Baseline.NONE);
+    return pipe(pattern, TRUE, 9, Baseline.NONE);
   }
 
-  private static Optional<DeliveredPoints> delivered(
-      SealedFile file, DeliveredPoints.Pipe... pipes) {
+  /** The receiver's clock shows 0. */
+  private static Holdings holdings(long position, long ttlMs, TimeRange... lost) {
+    return new Holdings(
+        position,
+        new ExpiryCutoffs(new DatabaseTtl("root.a", ttlMs, new TreeMap<>()), 0),
+        ExpiredPoints.NONE,
+        TimeSet.of(lost));
+  }
+
+  private static DeliveredPoints delivered(
+      RegionImage image, long nowMs, DeliveredPoints.Pipe... pipes) {
     return DeliveredPoints.of(
-        RegionImage.EMPTY.withFiles(List.of(file)),
-        "root.a",
-        List.of(pipes),
-        any -> List.of(SERIES));
+        image, "root.a", List.of(pipes), any -> List.of(SERIES), nowMs, TimePrecision.MILLISECOND);
+  }
+
+  private static DeliveredPoints delivered(DeliveredPoints.Pipe... pipes) {
+    return delivered(RegionImage.EMPTY.withFiles(List.of(LOCAL)), 0, pipes);
+  }
+
+  private static FreeablePoints points(DeliveredPoints delivered) {
+    assertThat(delivered.parts()).hasSize(1);
+    return delivered.parts().getFirst().points();
   }
 
   @Test
-  void aPipeWithoutTheAttributeHoldsFilesButReleasesNoSeries() {
-    DeliveredPoints.Pipe other = pipe("root.**", /* frees= */ false, 3, Baseline.NONE);
-    assertThat(delivered(LOCAL, other)).isEmpty();
-    DeliveredPoints both = delivered(LOCAL, other, freeing("root.a.d.t")).orElseThrow();
+  void aPipeThatIsTurnedOffHoldsFilesButReleasesNoSeries() {
+    DeliveredPoints.Pipe other = pipe("root.**", FALSE, 3, Baseline.NONE, holdings(0, 0));
+    assertThat(delivered(other).parts()).isEmpty();
+
+    DeliveredPoints both = delivered(other, freeing("root.a.d.t"));
     assertThat(both.upTo()).isEqualTo(3);
-    assertThat(both.points().series()).rejects(SERIES).accepts(new SeriesKey("root.a.d", "t"));
+    assertThat(both.obstacle()).isEqualTo(new FreeingObstacle(Cause.UNSENT, "p3"));
+    assertThat(points(both).series()).rejects(SERIES).accepts(new SeriesKey("root.a.d", "t"));
+  }
+
+  @Test
+  void byDefaultOnlyAReportReleasesPoints() {
+    DeliveredPoints silent = delivered(pipe("root.**", AUTO, 9, Baseline.NONE));
+    assertThat(silent.parts()).isEmpty();
+    assertThat(silent.obstacle().cause()).isEqualTo(Cause.UNCONFIRMED);
+    assertThat(points(delivered(pipe("root.**", AUTO, 9, Baseline.NONE, holdings(9, 0)))).times())
+        .isEqualTo(TimeRange.ALL);
+  }
+
+  @Test
+  void aReportLimitsThePositionUntilThePipeHasAdvanced() {
+    assertThat(delivered(pipe("root.**", TRUE, 9, Baseline.NONE, holdings(4, 0))))
+        .returns(4L, DeliveredPoints::upTo)
+        .returns(Cause.DENIED, one -> one.obstacle().cause());
+    assertThat(delivered(pipe("root.**", TRUE, 10, Baseline.NONE, holdings(4, 0))).upTo())
+        .isEqualTo(10);
+    assertThat(delivered(pipe("root.**", TRUE, 10, Baseline.NONE, holdings(0, 0))).upTo())
+        .as("the session may not have noticed yet that the database is gone")
+        .isZero();
+  }
+
+  @Test
+  void theReceiversCutoffAdvancesDuringAnOutageAndNeverGoesBack() {
+    var pipe = pipe("root.**", TRUE, 9, Baseline.NONE, holdings(9, 2 * HOUR_MS - 20));
+    RegionImage image = RegionImage.EMPTY.withFiles(List.of(LOCAL));
+    assertThat(delivered(pipe).obstacle().cause()).isEqualTo(Cause.EXPIRED);
+    assertThat(points(delivered(image, -99 * HOUR_MS, pipe)).times().first()).isEqualTo(20);
+    assertThat(points(delivered(image, HOUR_MS, pipe)).times().first()).isEqualTo(HOUR_MS + 20);
+  }
+
+  @Test
+  void theTimesThatTheReceiverHasLostStayUnlessAnotherOneHasThem() {
+    var damaged = pipe("root.**", AUTO, 9, Baseline.NONE, holdings(9, 0, new TimeRange(15, 17)));
+    assertThat(delivered(damaged).parts())
+        .extracting(part -> part.points().times())
+        .containsExactly(TimeRange.before(15), TimeRange.after(17));
+    assertThat(points(delivered(damaged, freeing("root.**"))).includeAllOf(LOCAL)).isTrue();
   }
 
   @ParameterizedTest
@@ -77,33 +150,27 @@ class DeliveredPointsTest {
         RegionImage.EMPTY
             .withFiles(List.of(file(Route.of(CLOUD))))
             .replay(new Change.AppliedPositionSet(source, new AppliedPosition(1, 1, 1)));
-    assertThat(
-            DeliveredPoints.of(image, "root.a", List.of(freeing("root.**")), any -> List.of(SERIES))
-                .orElseThrow()
-                .points()
-                .series()
-                .test(SERIES))
+    assertThat(points(delivered(image, 0, freeing("root.**"))).series().test(SERIES))
         .isEqualTo(fetched);
   }
 
   private static DeliveredPoints.Pipe withScope(PipeScope scope) {
-    return new DeliveredPoints.Pipe(1, scope, true, Baseline.NONE, 9, Optional.empty());
+    return new DeliveredPoints.Pipe(
+        1, "p", scope, TRUE, Baseline.NONE, 9, Optional.empty(), Optional.empty());
   }
 
   @Test
   void onlyAWiderSelectionSuspendsFreeing() {
-    assertThat(delivered(LOCAL, withScope(PipeScope.from(5).alteredTo(PipeSelection.from(6)))))
-        .isPresent();
-    assertThat(delivered(LOCAL, withScope(PipeScope.from(5).alteredTo(PipeSelection.from(4)))))
+    assertThat(delivered(withScope(PipeScope.from(5).alteredTo(PipeSelection.from(6)))).parts())
+        .hasSize(1);
+    assertThat(delivered(withScope(PipeScope.from(5).alteredTo(PipeSelection.from(4)))).parts())
         .isEmpty();
   }
 
   @Test
   void aNarrowerPipeDoesNotLimitAWiderOne() {
     assertThat(
-            delivered(LOCAL, withScope(PipeScope.from(20)), freeing("root.**"))
-                .orElseThrow()
-                .points()
+            points(delivered(withScope(PipeScope.from(20)), freeing("root.**")))
                 .includeAllOf(LOCAL))
         .isTrue();
   }
@@ -111,27 +178,18 @@ class DeliveredPointsTest {
   @Test
   void historyThatThePipeSkippedAsExpiredStays() {
     assertThat(
-            delivered(
-                    LOCAL, pipe("root.**", /* frees= */ true, 9, new Baseline(5, 0, 5, 20, false)))
-                .orElseThrow()
-                .points()
-                .times())
+            points(delivered(pipe("root.**", TRUE, 9, new Baseline(5, 0, 5, 20, false)))).times())
         .isEqualTo(TimeRange.after(19));
+  }
+
+  private static FreeablePoints sparingTheFile(String pattern) {
+    DeliveredPoints delivered = delivered(freeing(pattern));
+    return delivered.sparing(delivered.parts().getFirst(), List.of(LOCAL), TimeRange.ALL);
   }
 
   @Test
   void aCorruptFileGoesWholeOrKeepsItsTimes() {
-    assertThat(
-            delivered(LOCAL, freeing("root.a.**"))
-                .orElseThrow()
-                .sparing(List.of(LOCAL), TimeRange.ALL)
-                .includeAllOf(LOCAL))
-        .isTrue();
-    assertThat(
-            delivered(LOCAL, freeing("root.a.d.t"))
-                .orElseThrow()
-                .sparing(List.of(LOCAL), TimeRange.ALL)
-                .times())
-        .isEqualTo(TimeRange.after(30));
+    assertThat(sparingTheFile("root.a.**").includeAllOf(LOCAL)).isTrue();
+    assertThat(sparingTheFile("root.a.d.t").times()).isEqualTo(TimeRange.after(30));
   }
 }

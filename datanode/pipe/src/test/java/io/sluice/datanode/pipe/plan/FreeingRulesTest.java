@@ -47,7 +47,8 @@ class FreeingRulesTest {
             new FreeablePoints(PipeSelection.ALL, Set.of()),
             file -> new FreeableShare(file.times(), file.lengthBytes(), true),
             file -> List.of()),
-        backedUpTo);
+        backedUpTo,
+        /* inContact= */ true);
   }
 
   /** The disk wants 150 free bytes, and urgently 100. */
@@ -78,6 +79,14 @@ class FreeingRulesTest {
     FreeingRules.Region[] regions = {region(A, 0, 10, 20), region(B, 1, 30, 40)};
     assertThat(freedTimes(95, 0, NEVER, regions)).containsExactly(30L);
     assertThat(freedTimes(85, 0, NEVER, regions)).containsExactly(10L, 30L);
+  }
+
+  @Test
+  void thePointsOfAnUnreachableReceiverGoOnlyIfItIsUrgent() {
+    var unreachable =
+        new FreeingRules.Region(A, region(A, NEVER, 10, 20).plan(), NEVER, /* inContact= */ false);
+    assertThat(freedTimes(100, 0, NEVER, unreachable)).isEmpty();
+    assertThat(freedTimes(95, 0, NEVER, unreachable)).containsExactly(10L);
   }
 
   @Test

@@ -40,7 +40,7 @@ const ATTRIBUTES = [
   { name: "linger_ms", label: "Linger (ms)", example: "1000", fallback: "0" },
   { name: "priority_linger_ms", label: "Priority linger (ms)", example: "0", fallback: "" },
   { name: "heartbeat_interval_seconds", label: "Heartbeat (s)", example: "120", fallback: "30" },
-  { name: "free_delivered", label: "Free delivered files", example: "true", fallback: "false" },
+  { name: "free_delivered", label: "Free delivered files", example: "false", fallback: "auto" },
   { name: "host", label: "Receiver's host", example: "cloud.example.com" },
   { name: "port", label: "Receiver's port", example: "6667" },
 ];
