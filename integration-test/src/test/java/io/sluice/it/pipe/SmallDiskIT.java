@@ -61,8 +61,6 @@ class SmallDiskIT {
         "INSERT INTO root.plant.d(time, secret) VALUES (" + START_MS + ", 7)",
         "INSERT INTO root.plant.e(time, v) VALUES (2099-01-01T00:00:00, 1)");
     collect(8 * DAYS_A_DISK);
-    theRemedyRevivesAnEdgeThatKeepsEverything();
-    aClusterThatReceivesPipesKeepsEverything();
     anOutageUsesTheWholeDiskAfterAPowerCut();
     collect(10 * DAYS_A_DISK - days);
 
@@ -85,6 +83,15 @@ class SmallDiskIT {
                       "Name"))
               .containsExactly("site1");
         });
+  }
+
+  @Test
+  void anEdgeThatMayNotFreeNamesARemedy() throws Exception {
+    assumeTrue(Disks.missing().isEmpty(), Disks.missing());
+    join();
+    collect(3 * DAYS_A_DISK / 4);
+    theRemedyRevivesAnEdgeThatKeepsEverything();
+    aClusterThatReceivesPipesKeepsEverything();
   }
 
   private void join() throws Exception {

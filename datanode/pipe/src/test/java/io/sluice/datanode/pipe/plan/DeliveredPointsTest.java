@@ -5,6 +5,7 @@ import static io.sluice.common.sync.FreeDelivered.FALSE;
 import static io.sluice.common.sync.FreeDelivered.TRUE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Set;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.FreeDelivered;
@@ -131,6 +132,16 @@ class DeliveredPointsTest {
     assertThat(delivered(pipe).obstacle().cause()).isEqualTo(Cause.EXPIRED);
     assertThat(points(delivered(image, -99 * HOUR_MS, pipe)).times().first()).isEqualTo(20);
     assertThat(points(delivered(image, HOUR_MS, pipe)).times().first()).isEqualTo(HOUR_MS + 20);
+  }
+
+  @Test
+  void aDeviceKeepsWhatAFormerTtlHasRemovedAtTheReceiver() {
+    ExpiredPoints removed = ExpiredPoints.before(20, Set.of(SERIES.device()));
+    var report =
+        new ReceiverReport(new Holdings(9, holdings(9, 0).cutoffs(), removed, TimeSet.EMPTY), 9, 0);
+    assertThat(report.firstKeptOfAll(0, TimePrecision.MILLISECOND)).isEmpty();
+    assertThat(report.firstKept(SERIES.device(), 0, TimePrecision.MILLISECOND)).isEqualTo(20);
+    assertThat(report.firstKept("root.a.e", 0, TimePrecision.MILLISECOND)).isEqualTo(Long.MIN_VALUE);
   }
 
   @Test
