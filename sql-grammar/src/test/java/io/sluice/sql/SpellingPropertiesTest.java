@@ -55,7 +55,8 @@ class SpellingPropertiesTest {
 
   /** Statements with a redundant time limit, or with a clause that cannot matter. */
   private static final Pattern IGNORES_VALUES =
-      Pattern.compile("(?i).*(5 < time and \\(time between 1| using uri ).*|show view .*|explain .* into .*");
+      Pattern.compile(
+          "(?i).*(5 < time and \\(time between 1| using uri ).*|show view .*|explain .* into .*");
 
   private static final List<String> STATEMENTS = new ArrayList<>();
 

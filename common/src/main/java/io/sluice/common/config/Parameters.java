@@ -542,7 +542,7 @@ public final class Parameters {
           AT_RESTART,
           "The memory for all queries together, in bytes. Queries wait until memory is"
               + " free, and a query that needs more than this fails with status 301. 0 means"
-              + " a quarter of the heap.");
+              + " a third of the heap.");
   public static final Parameter<Long> DN_CLOCK_STEADY_MS =
       listed(
           "dn_clock_steady_time_in_ms",

@@ -202,7 +202,7 @@ public enum ProblemCode {
       Severity.CRITICAL,
       InCause.LABELLED,
       10,
-      "Free disk space, shorten a TTL, or let the pipes catch up. Writes are then accepted automatically. To let edges free the files that they have delivered, run ALTER SENDERS '*' SET free_delivered='true' at the cloud."),
+      "Free disk space, shorten a TTL, or let the pipes catch up. Writes are then accepted automatically. If the node has a pipe, the text says why it does not free its old points."),
   DISK_FAILED(
       Origin.NODE,
       Severity.CRITICAL,
@@ -214,7 +214,7 @@ public enum ProblemCode {
       Severity.WARNING,
       InCause.NONE,
       10,
-      "Free or add disk space, or set a shorter TTL. To let edges free the files that they have delivered, run ALTER SENDERS '*' SET free_delivered='true' at the cloud."),
+      "Free or add disk space, or set a shorter TTL. If the node has a pipe, the text says why it does not free its old points."),
   WRITES_REJECTED(
       Origin.NODE,
       Severity.CRITICAL,

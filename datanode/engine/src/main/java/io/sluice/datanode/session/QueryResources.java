@@ -3,7 +3,6 @@ package io.sluice.datanode.session;
 import io.sluice.common.memory.Reservation;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
-import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.statement.running.QueryLimit;
 import io.sluice.datanode.statement.running.RunningQuery;
 import io.sluice.storage.read.QueryMemory;
@@ -48,15 +47,5 @@ final class QueryResources implements AutoCloseable {
   public void close() {
     memory.close();
     running.end();
-  }
-
-  /** Executes a statement up to the point where its rows can be read. */
-  @FunctionalInterface
-  interface Planner {
-    StatementResult plan(QueryMemory.Share memory) throws StatusException;
-  }
-
-  StatementResult plan(Planner planner) throws StatusException {
-    return timed(() -> planner.plan(memory));
   }
 }

@@ -145,7 +145,7 @@ public final class Session implements AutoCloseable {
     String sql = withoutComments(statement);
     try (HeapBudget.Lease lease = heap.lease()) {
       lease.add(cost(sql));
-      return run(() -> sql, timeoutMs, memory -> plan(sql, context(memory)));
+      return run(() -> sql, timeoutMs, () -> plan(sql, context()));
     } catch (StatusException e) {
       recordIfWrite(sql, WriteOutcome.refused(e));
       throw e;
@@ -202,12 +202,11 @@ public final class Session implements AutoCloseable {
             + (WRITE.matcher(sql).lookingAt() ? 0 : RequestCosts.ofTree(sql));
   }
 
-  private StatementContext context(QueryMemory.Share memory) {
+  private StatementContext context() {
     return new StatementContext(
         account,
         zone,
         this::setZone,
-        memory,
         cause -> rejections.record("LOAD", 1, WriteOutcome.refused(cause)),
         audit);
   }
@@ -248,7 +247,7 @@ public final class Session implements AutoCloseable {
       requireOpen();
       lease.add(
           RequestCosts.ofRows(sqls.size()) + sqls.stream().mapToLong(Session::costInBatch).sum());
-      outcomes = services.statements().executeBatch(sqls, context(memory));
+      outcomes = memory.run(() -> services.statements().executeBatch(sqls, context()));
     } catch (StatusException e) {
       sqls.forEach(sql -> recordIfWrite(sql, WriteOutcome.refused(e)));
       throw e;
@@ -284,9 +283,9 @@ public final class Session implements AutoCloseable {
     return run(
         () -> "rows of " + paths,
         timeoutMs,
-        memory -> {
+        () -> {
           List<PathPattern> patterns = LegalPath.patterns(paths);
-          return authorize(Need.reading(() -> patterns)).queries().rows(patterns, times, memory);
+          return authorize(Need.reading(() -> patterns)).queries().rows(patterns, times);
         });
   }
 
@@ -300,9 +299,9 @@ public final class Session implements AutoCloseable {
     return run(
         () -> "last points of " + paths,
         timeoutMs,
-        memory -> {
+        () -> {
           List<PathPattern> patterns = LegalPath.patterns(paths);
-          return authorize(Need.reading(() -> patterns)).queries().last(patterns, from, memory);
+          return authorize(Need.reading(() -> patterns)).queries().last(patterns, from);
         });
   }
 
@@ -317,10 +316,10 @@ public final class Session implements AutoCloseable {
         run(
             () -> description,
             timeoutMs,
-            memory ->
+            () ->
                 authorize(StatementNeeds.of(select, account.name()))
                     .queries()
-                    .select(select, zone, memory));
+                    .select(select, zone));
   }
 
   /**
@@ -337,13 +336,14 @@ public final class Session implements AutoCloseable {
   }
 
   /** Runs a statement that SHOW QUERIES lists as {@code text} once it reads rows. */
-  private Result run(Supplier<String> text, long timeoutMs, QueryResources.Planner planner)
+  private Result run(
+      Supplier<String> text, long timeoutMs, QueryLimit.Work<StatementResult> planner)
       throws StatusException {
     requireOpen();
     QueryResources query = new QueryResources(services, text, timeoutMs, clock);
     Cursor cursor = null;
     try {
-      StatementResult result = query.plan(planner);
+      StatementResult result = query.timed(planner);
       if (result instanceof StatementResult.Rows rows) {
         cursor = openCursor(rows, query);
         return cursor;

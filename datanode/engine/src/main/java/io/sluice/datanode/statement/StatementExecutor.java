@@ -320,15 +320,13 @@ public final class StatementExecutor {
       return new StatementResult.Done(insert.note());
     }
     if (statement instanceof Select select) {
-      return notes(view, context).select(select, sql, context.memory());
+      return notes(view, context).select(select, sql);
     }
     if (statement instanceof Explain explain) {
-      return view.queries().explain(explain, context.zone(), context.memory());
+      return view.queries().explain(explain, context.zone());
     }
     if (statement instanceof SelectInto into) {
-      return view.copies()
-          .rows(into, context.zone(), context.memory())
-          .withNote(notes(view, context).on(into, sql));
+      return view.copies().rows(into, context.zone()).withNote(notes(view, context).on(into, sql));
     }
     if (statement instanceof DeleteData delete) {
       List<PathPattern> series = delete.patterns().stream().map(PathPattern::of).toList();

@@ -49,9 +49,10 @@ class SessionTest extends SessionFixture {
     assertThat(cursor.columns()).extracting(ResultColumn::name).containsExactly("root.db.d.s");
     assertThat(read(cursor, 4)).containsExactly(1L, 2L, 3L, 4L);
     assertThat(cursor.isClosed()).isFalse();
-    assertThat(cluster.queryMemory.usedBytes()).isZero();
+    assertThat(cluster.queryMemory.usedBytes()).isPositive();
     assertThat(read(cursor, 2)).containsExactly(5L, 9L);
     assertThat(cursor.isClosed()).isTrue();
+    assertThat(cluster.queryMemory.usedBytes()).isZero();
     assertThat(cluster.openScans()).isZero();
   }
 
@@ -201,9 +202,9 @@ class SessionTest extends SessionFixture {
     assertThat(root.hasIdleCursors()).isTrue();
     root.expireIdleCursors();
 
-    assertThat(cluster.queryMemory.usedBytes()).isZero();
     assertFails(StatusCode.NO_SUCH_QUERY, () -> read(cursors.get(1), 1));
     assertThat(read(cursors.get(0), 10)).hasSize(3);
+    assertThat(cluster.queryMemory.usedBytes()).isZero();
     assertThat(root.hasCursors()).isFalse();
     assertThat(cluster.openScans()).isZero();
   }

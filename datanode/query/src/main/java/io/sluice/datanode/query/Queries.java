@@ -23,7 +23,6 @@ import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.sql.statement.Explain;
 import io.sluice.sql.statement.Select;
-import io.sluice.storage.read.QueryMemory;
 import io.sluice.storage.read.RowBlocks;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -212,30 +211,5 @@ public final class Queries {
       Collections.reverse(series);
     }
     return LastPoints.of(regions, series, times, where);
-  }
-
-  /** The same for callers that still pass the share, which is bound to their thread. */
-  public StatementResult.Rows select(Select select, ZoneId zone, QueryMemory.Share unused)
-      throws StatusException {
-    return select(select, zone);
-  }
-
-  /** The same for callers that still pass the share, which is bound to their thread. */
-  public StatementResult.Rows explain(Explain explain, ZoneId zone, QueryMemory.Share unused)
-      throws StatusException {
-    return explain(explain, zone);
-  }
-
-  /** The same for callers that still pass the share, which is bound to their thread. */
-  public StatementResult.Rows rows(
-      List<PathPattern> patterns, TimeRange times, QueryMemory.Share unused)
-      throws StatusException {
-    return rows(patterns, times);
-  }
-
-  /** The same for callers that still pass the share, which is bound to their thread. */
-  public StatementResult.Rows last(
-      List<PathPattern> patterns, long fromMs, QueryMemory.Share unused) throws StatusException {
-    return last(patterns, fromMs);
   }
 }

@@ -5,6 +5,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.datanode.session.Cursor;
 import io.sluice.datanode.session.Result;
 import io.sluice.datanode.session.Session;
+import io.sluice.sql.SqlComments;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
@@ -85,7 +86,7 @@ final class Statements {
   }
 
   private static String firstWord(String sql) {
-    Matcher word = FIRST_WORD.matcher(sql);
+    Matcher word = FIRST_WORD.matcher(SqlComments.blank(sql));
     return word.lookingAt() ? word.group(1).toLowerCase(Locale.ROOT) : "";
   }
 

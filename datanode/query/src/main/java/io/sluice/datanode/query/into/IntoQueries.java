@@ -10,7 +10,6 @@ import io.sluice.datanode.result.ResultColumn;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.sql.statement.SelectInto;
-import io.sluice.storage.read.QueryMemory;
 import io.sluice.storage.read.RowBlocks;
 import java.time.ZoneId;
 import java.util.List;
@@ -91,11 +90,5 @@ public final class IntoQueries {
     return new CopiedRows(
             copies, rows, source.rows().withTime(), byDevice, targets, writer, regions.precision())
         .result();
-  }
-
-  /** The same for callers that still pass the share, which is bound to their thread. */
-  public StatementResult.Rows rows(SelectInto statement, ZoneId zone, QueryMemory.Share unused)
-      throws StatusException {
-    return rows(statement, zone);
   }
 }

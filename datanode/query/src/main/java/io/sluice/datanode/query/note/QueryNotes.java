@@ -17,7 +17,6 @@ import io.sluice.sql.statement.ContinuousQueryStatement;
 import io.sluice.sql.statement.Select;
 import io.sluice.sql.statement.SelectInto;
 import io.sluice.sql.statement.Statement;
-import io.sluice.storage.read.QueryMemory;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -182,11 +181,5 @@ public record QueryNotes(Queries queries, TimeBase timeBase, Instant now) {
         queries,
         timeBase,
         timeBase.precision().timestamp(now));
-  }
-
-  /** The same for callers that still pass the share, which is bound to their thread. */
-  public StatementResult select(Select select, String sql, QueryMemory.Share unused)
-      throws StatusException {
-    return select(select, sql);
   }
 }
