@@ -5,7 +5,6 @@ import static io.sluice.common.sync.FreeDelivered.FALSE;
 import static io.sluice.common.sync.FreeDelivered.TRUE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Set;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.FreeDelivered;
@@ -30,6 +29,7 @@ import io.sluice.storage.region.image.RegionImage;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -141,7 +141,8 @@ class DeliveredPointsTest {
         new ReceiverReport(new Holdings(9, holdings(9, 0).cutoffs(), removed, TimeSet.EMPTY), 9, 0);
     assertThat(report.firstKeptOfAll(0, TimePrecision.MILLISECOND)).isEmpty();
     assertThat(report.firstKept(SERIES.device(), 0, TimePrecision.MILLISECOND)).isEqualTo(20);
-    assertThat(report.firstKept("root.a.e", 0, TimePrecision.MILLISECOND)).isEqualTo(Long.MIN_VALUE);
+    assertThat(report.firstKept("root.a.e", 0, TimePrecision.MILLISECOND))
+        .isEqualTo(Long.MIN_VALUE);
   }
 
   @Test
