@@ -3,7 +3,9 @@ package io.sluice.cli.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +22,8 @@ class SeenValuesTest {
       for (int line = 1; line <= 200_000; line++) {
         long time = random.nextInt(150_000) * 1_000L;
         int value = random.nextInt(2);
-        seen.see(line, 1, time, new Object[] {value, null}, found);
+        var row = new RowReader.Row(line, time, 0, Set.of(), List.of(), List.of(), List.of());
+        seen.see(row, 1, new Object[] {value, null}, found);
         if (part == 0) {
           Integer old = values.put(time, value);
           same += old != null && old == value ? 1 : 0;

@@ -23,7 +23,7 @@ class ExpressionTextTest {
           (a - b) - c                      ~ a - b - c
           (a+b)*2                          ~ (a + b) * 2
           a*-2                             ~ a * -2
-          a* -b                            ~ a * -b
+          a *-b                            ~ a * -b
           a*+2*-(b)                        ~ a * 2 * -b
           a* - 2                           ~ a* - 2
           a*b+c*2.5                        ~ a * b + c * 2.5

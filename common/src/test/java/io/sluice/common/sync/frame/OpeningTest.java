@@ -15,8 +15,8 @@ class OpeningTest {
   }
 
   @Test
-  void twoNodesOfThisBuildUseVersion7() {
-    assertThat(Opening.OURS.negotiate(Opening.OURS)).hasValue(7);
+  void twoNodesOfThisBuildUseVersion8() {
+    assertThat(Opening.OURS.negotiate(Opening.OURS)).hasValue(8);
   }
 
   @Test

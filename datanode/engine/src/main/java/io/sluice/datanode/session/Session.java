@@ -18,6 +18,7 @@ import io.sluice.datanode.statement.AuditLog;
 import io.sluice.datanode.statement.StatementContext;
 import io.sluice.datanode.statement.StatementExecutor;
 import io.sluice.datanode.statement.UserView;
+import io.sluice.datanode.statement.running.QueryLimit;
 import io.sluice.datanode.statement.schema.LegalPath;
 import io.sluice.datanode.statement.sender.ReceiptLedger;
 import io.sluice.datanode.write.WriteOutcome;

@@ -61,7 +61,7 @@ class IotdbFilesTest {
   void loadsExactlyThePointsThatIotdbReturns(String version) throws Exception {
     Path data = unpack(version);
 
-    node.load(data, "");
+    node.load(data, "ONSUCCESS=delete");
 
     assertThat(unquoted(node.points()))
         .isEqualTo(unquoted(Files.readAllLines(directory.resolve("points.txt"))));
@@ -98,7 +98,7 @@ class IotdbFilesTest {
     Path deletions = find(data, version.startsWith("1") ? ".mods" : ".mods2");
     Files.move(deletions, Path.of(deletions.toString().replace(".mods", ".compaction.mods")));
 
-    node.load(data, "");
+    node.load(data, "ONSUCCESS=delete");
 
     assertThat(node.points()).hasSameSizeAs(Files.readAllLines(directory.resolve("points.txt")));
     assertThat(filesIn(data)).isEmpty();
