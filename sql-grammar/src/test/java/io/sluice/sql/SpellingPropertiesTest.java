@@ -199,27 +199,25 @@ class SpellingPropertiesTest {
 
   /** Unlike {@code toString}, this includes passwords. */
   private static String fields(Object value) {
+    return switch (value) {
+      case Record one -> one.getClass().getSimpleName() + fields(componentsOf(one));
+      case List<?> list -> list.stream().map(SpellingPropertiesTest::fields).toList().toString();
+      case Map<?, ?> map -> fields(List.copyOf(map.keySet())) + fields(List.copyOf(map.values()));
+      case byte[] bytes -> Arrays.toString(bytes);
+      case null, default -> String.valueOf(value);
+    };
+  }
+
+  private static List<Object> componentsOf(Record value) {
     List<Object> parts = new ArrayList<>();
-    if (value instanceof Record) {
-      for (var component : value.getClass().getRecordComponents()) {
-        try {
-          parts.add(component.getAccessor().invoke(value));
-        } catch (ReflectiveOperationException e) {
-          throw new AssertionError(e);
-        }
+    for (var component : value.getClass().getRecordComponents()) {
+      try {
+        parts.add(component.getAccessor().invoke(value));
+      } catch (ReflectiveOperationException e) {
+        throw new LinkageError(e.getMessage(), e);
       }
-    } else if (value instanceof List<?> list) {
-      parts.addAll(list);
-    } else if (value instanceof Map<?, ?> map) {
-      map.forEach((key, one) -> parts.add(Arrays.asList(key, one)));
-    } else {
-      return value instanceof byte[] bytes ? Arrays.toString(bytes) : String.valueOf(value);
     }
-    return parts.stream()
-        .map(SpellingPropertiesTest::fields)
-        .collect(
-            Collectors.joining(
-                ",", value instanceof Record ? value.getClass().getSimpleName() + "[" : "[", "]"));
+    return parts;
   }
 
   /** Some statements keep a part of their text, such as the query of a pipe. */

@@ -64,8 +64,8 @@ class TtlChangesTest {
   void aPatternReplacesOnlyTheTtlOfTheSameOrAWiderPath(String history, long ttlMs)
       throws IOException {
     ClusterImage image = upgraded(after(IMAGE, create("root.x.y")));
-    for (String step : history.split(" ")) {
-      String[] parts = step.split("=");
+    for (String step : history.split(" ", -1)) {
+      String[] parts = step.split("=", 2);
       image = after(image, new SetTtl(parts[0], Long.parseLong(parts[1])));
       image = SnapshotBytes.read(SnapshotBytes.of(image), "snapshot");
     }

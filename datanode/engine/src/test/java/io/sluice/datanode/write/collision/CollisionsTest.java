@@ -7,6 +7,7 @@ import io.sluice.common.time.TimePrecision;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -52,7 +53,7 @@ class CollisionsTest {
     return row;
   }
 
-  private TreeMap<Long, Map<String, Object>> points(String device) {
+  private NavigableMap<Long, Map<String, Object>> points(String device) {
     return stored.computeIfAbsent(device, first -> new TreeMap<>());
   }
 
@@ -74,7 +75,7 @@ class CollisionsTest {
 
   /** Writes rows of one value, and returns whether each was accepted. */
   private List<Boolean> write(SentRow... rows) throws StatusException {
-    try (var unused = admit("root", List.of(rows))) {
+    try (var _ = admit("root", List.of(rows))) {
       for (SentRow row : rows) {
         if (!row.collides()) {
           points(row.device())
@@ -108,7 +109,7 @@ class CollisionsTest {
 
   @Test
   void aPointThatIsNotStoredRefusesOthersOnlyWhileItIsBeingWritten() throws Exception {
-    try (var unused = admit("root", List.of(row(5_250, 1)))) {
+    try (var _ = admit("root", List.of(row(5_250, 1)))) {
       assertThat(write(row(5_500, 2))).containsExactly(false);
     }
     assertThat(write(row(5_500, 2))).containsExactly(true);
@@ -120,7 +121,7 @@ class CollisionsTest {
   @Test
   void aUserWhoMayNotWriteClaimsNothing() throws Exception {
     write(row(1_000, 1));
-    try (var unused = admit("guest", List.of(row(5_250, 1)))) {
+    try (var _ = admit("guest", List.of(row(5_250, 1)))) {
       assertThat(write(row(5_500, 2))).containsExactly(true);
     }
   }

@@ -5,6 +5,7 @@ import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.TimeSet;
 import io.sluice.storage.region.image.RegionImage;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -56,7 +57,7 @@ record ReceiverCopy(PipeSelection selection, Optional<Set<String>> devices) {
           .orElseThrow()
           .add(device);
     }
-    return groups;
+    return Collections.unmodifiableMap(groups);
   }
 
   /**

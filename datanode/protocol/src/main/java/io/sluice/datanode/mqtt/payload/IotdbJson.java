@@ -190,7 +190,7 @@ final class IotdbJson {
       boolean decimal = json.isFloatingPointNumber() && json.canConvertToLong();
       long time = decimal ? json.longValue() : Long.parseLong(json.asText());
       double fraction = decimal ? json.doubleValue() - (double) time : 0;
-      int droppedNanos = (int) (fraction * precision.instant(1).getNano());
+      int droppedNanos = (int) (fraction * 1e9 / (double) precision.perSecond());
       return new ReadingTime(() -> time, droppedNanos, /* arrival= */ false);
     } catch (NumberFormatException e) {
       throw new MalformedPayloadException(json, "a timestamp in " + precision.plural(), e);

@@ -158,7 +158,7 @@ class PayloadFuzzSimulationTest {
       }
     }
     return depth < 2 && !object.has("ts") && random.oneIn(2)
-        ? object.put("ts", ARRIVAL * 1_000 + random.nextInt(3) * 500)
+        ? object.put("ts", ARRIVAL * 1_000 + random.nextInt(3) * 500L)
         : object;
   }
 
