@@ -205,6 +205,11 @@ public final class RecordingProvider extends FileSystemProvider {
   }
 
   @Override
+  public Path readSymbolicLink(Path link) throws IOException {
+    return machine.readSymbolicLink(plain(link));
+  }
+
+  @Override
   public boolean isHidden(Path path) throws IOException {
     return machine.isHidden(plain(path));
   }

@@ -55,7 +55,7 @@ class SmallDiskIT {
   @Test
   void deliveredDataMakesRoom() throws Exception {
     assumeTrue(Disks.missing().isEmpty(), Disks.missing());
-    join();
+    join("freeing");
     run(
         edge,
         "INSERT INTO root.plant.d(time, secret) VALUES (" + START_MS + ", 7)",
@@ -88,17 +88,17 @@ class SmallDiskIT {
   @Test
   void anEdgeThatMayNotFreeNamesARemedy() throws Exception {
     assumeTrue(Disks.missing().isEmpty(), Disks.missing());
-    join();
+    join("keeping");
     collect(3 * DAYS_A_DISK / 4);
     theRemedyRevivesAnEdgeThatKeepsEverything();
     aClusterThatReceivesPipesKeepsEverything();
   }
 
-  private void join() throws Exception {
-    edge = CLUSTERS.named("site1").addStandalone();
+  private void join(String test) throws Exception {
+    edge = CLUSTERS.named(test + "-site1").addStandalone();
     disks.mount(edge, DISK_BYTES);
     edge.begin();
-    LocalNode node = CLUSTERS.named("cloud").addStandalone();
+    LocalNode node = CLUSTERS.named(test + "-cloud").addStandalone();
     node.start();
     cloud = JoinableCloud.create(node, "127.0.0.1");
     cloud.run("ALTER SENDERS '*' SET heartbeat_interval_seconds=1, linger_ms=0");
