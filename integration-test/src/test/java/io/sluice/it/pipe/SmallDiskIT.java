@@ -131,12 +131,13 @@ class SmallDiskIT {
             .formatted(edge.port("dn_rpc_port")));
     cloud.run("CREATE PIPE down TO site FROM (SELECT ** FROM root.setpoints)");
     cloud.run("START PIPE down");
-    eventually(() -> assertThat(column(edge, "SHOW SENDERS", "Name")).containsExactly("cloud"));
+    eventually(
+        () -> assertThat(column(edge, "SHOW SENDERS", "Name")).containsExactly("keeping-cloud"));
     assertThat(daysUntilFull()).isLessThan(DAYS_A_DISK / 2);
     awaitProblemWith("also sends to this cluster");
     cloud.run("DROP PIPE down");
     eventually(() -> assertThat(column(edge, "SHOW SENDERS", "Status")).containsExactly("DROP"));
-    run(edge, "DROP SENDER cloud");
+    run(edge, "DROP SENDER 'keeping-cloud'");
     collect(DAYS_A_DISK / 4);
   }
 
