@@ -213,13 +213,13 @@ class StatementsOnSeveralNodesIT {
           Files.copy(sealed, copy);
         }
       }
-      here.run("DELETE DATABASE root.old", "LOAD '" + files + "'");
+      here.run("DELETE DATABASE root.old", "LOAD '" + files + "' ONSUCCESS=delete");
       String all = "SELECT count(s), sum(s) FROM root.old.** GROUP BY LEVEL=1";
       int points = DEVICES * ROWS;
       assertThat(there.table(all).rows())
           .containsExactly(
               List.of(Integer.toString(points), Double.toString(points * (points - 1) / 2.0)));
-      assertThat(Files.list(files)).as("taken over, as by IoTDB").isEmpty();
+      assertThat(Files.list(files)).isEmpty();
     }
   }
 
