@@ -85,6 +85,8 @@ final class EmbeddedNode implements AutoCloseable {
     values.put("SLUICE_pipe_seal_delay_in_ms", "20");
     // The load needs a file for each row, so that both ends compact.
     values.put("SLUICE_pipe_streaming_enabled", "false");
+    // A recorded disk is replayed in another directory, where the node would wait as a copy.
+    values.put("SLUICE_sync_confirmed_copy", "any");
     return Settings.read(home.resolve("conf"), home, values);
   }
 
