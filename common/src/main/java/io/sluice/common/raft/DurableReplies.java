@@ -45,8 +45,8 @@ record DurableReplies(RaftServer server, RaftTransport transport) implements Ser
   }
 
   /**
-   * Ratis 3.3 renews a leader's lease with every reply that it can match to a request, even with
-   * one that denies its leadership (RATIS-2845). Such a reply therefore names no request. The
+   * Ratis 3.3 counts every reply that it can match to a request as a confirmation of the leader,
+   * even one that denies its leadership (RATIS-2845). Such a reply therefore names no request. The
    * leader still learns the later term from it.
    */
   private static AppendEntriesReplyProto anonymousIfRefused(AppendEntriesReplyProto reply) {

@@ -184,6 +184,9 @@ final class NamedRpc implements GrpcServices {
   @Override
   public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
       throws IOException {
+    transport
+        .readBarrier()
+        .transferBegins(ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId()));
     return wrapped.startLeaderElection(request);
   }
 }

@@ -1,5 +1,6 @@
 package io.sluice.common.raft;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.Parameters;
@@ -16,6 +17,7 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.TimeDuration;
 
 /**
@@ -36,6 +38,7 @@ public final class NamedRpcType implements RpcType {
     // Composed appends take a request for a duplicate if only its first index is the same.
     RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
     GrpcConfigKeys.Server.setLogMessageBatchDuration(properties, LOG_EVERY);
+    ReadBarrier.configure(properties);
     Parameters parameters = new Parameters();
     parameters.put(TRANSPORT, transport, RaftTransport.class);
     return parameters;
@@ -83,14 +86,37 @@ public final class NamedRpcType implements RpcType {
     @Override
     public LogAppender newLogAppender(
         RaftServer.Division server, LeaderState state, FollowerInfo follower) {
-      return new Appender(server, state, follower);
+      return new Appender(server, state, follower, transport.readBarrier());
     }
   }
 
-  /** Ratis's appender expects its own services. */
+  /** Ratis's appender expects its own services. It also reports to the read barrier. */
   private static final class Appender extends GrpcLogAppender {
-    Appender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
+    private final LeaderTerm term;
+
+    Appender(
+        RaftServer.Division server, LeaderState state, FollowerInfo follower, ReadBarrier barrier) {
       super(server, state, follower);
+      this.term = barrier.termOf(server, state);
+    }
+
+    @Override
+    public void start() {
+      term.add(this);
+      super.start();
+    }
+
+    /** Ratis calls this after each reply, among other times. */
+    @Override
+    public void notifyLogAppender() {
+      super.notifyLogAppender();
+      term.completeWaiters();
+    }
+
+    @Override
+    public CompletableFuture<LifeCycle.State> stopAsync() {
+      term.remove(this);
+      return super.stopAsync();
     }
 
     @Override

@@ -43,6 +43,7 @@ public final class RaftTransport implements AutoCloseable {
   private final PeerAddresses addresses;
   private final NodeTls tls;
   private final VoteStore votes;
+  private final ReadBarrier readBarrier = new ReadBarrier();
   private final Map<RaftGroupId, AtomicLong> voteRequests = new ConcurrentHashMap<>();
 
   /** Since when each peer has left requests for its vote unanswered. */
@@ -73,6 +74,10 @@ public final class RaftTransport implements AutoCloseable {
 
   public PeerAddresses addresses() {
     return addresses;
+  }
+
+  public ReadBarrier readBarrier() {
+    return readBarrier;
   }
 
   NodeTls tls() {

@@ -16,7 +16,9 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -66,6 +68,7 @@ class DurableRepliesTest {
   private final RaftGroupId id = RaftGroupId.randomId();
   private final Deque<AutoCloseable> resources = new ArrayDeque<>();
   private final List<Callable<Void>> serverShutdowns = new ArrayList<>();
+  private final Map<String, ReadBarrier> barriers = new HashMap<>();
   private final AtomicBoolean diskWorks = new AtomicBoolean();
   private final AtomicInteger failedSyncs = new AtomicInteger();
 
@@ -200,7 +203,7 @@ class DurableRepliesTest {
   }
 
   @Test
-  void aRefusalCannotRenewTheLeaseOfADeposedLeader() throws Exception {
+  void aRefusalCannotConfirmADeposedLeader() throws Exception {
     RaftServer leader = server("candidate", 150, false);
     RaftServer voter = server("voter", 600_000, false);
     found(leader, voter);
@@ -211,6 +214,24 @@ class DurableRepliesTest {
     assertThat(ofTermZero.getResult()).isEqualTo(AppendResult.NOT_LEADER);
     assertThat(ofTermZero.getTerm()).isPositive();
     assertThat(ofTermZero.getServerReply().getCallId()).isNegative();
+  }
+
+  /** After a transfer has begun, not even the lease counts. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anEarlierConfirmationAtTheSameIndexAllowsNoRead(boolean transfer) throws Exception {
+    RaftServer.Division leader = elect().getDivision(id);
+    ReadBarrier barrier = barriers.get("candidate");
+    if (transfer) {
+      barrier.transferBegins(id);
+    }
+    barrier.await(leader).get(30, TimeUnit.SECONDS);
+
+    resources.push(StalledFollower.begin("voter")::countDown);
+    Thread.sleep(transfer ? 0 : leader.properties().minRpcTimeoutMs() / 2);
+
+    assertThatThrownBy(() -> barrier.await(leader).get(30, TimeUnit.SECONDS))
+        .hasRootCauseInstanceOf(IOException.class);
   }
 
   @Test
@@ -284,6 +305,7 @@ class DurableRepliesTest {
               }
               files.keepVote();
             });
+    barriers.put(name, transport.readBarrier());
     RaftProperties properties = new RaftProperties();
     GrpcConfigKeys.Server.setHost(properties, "127.0.0.1");
     RaftServerConfigKeys.setStorageDir(properties, List.of(folder.resolve(name).toFile()));

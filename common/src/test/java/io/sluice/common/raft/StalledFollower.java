@@ -39,7 +39,7 @@ public final class StalledFollower {
   }
 
   /** Makes a peer process no appends until the returned latch opens. */
-  private static CountDownLatch begin(String peer) {
+  static CountDownLatch begin(String peer) {
     var resumed = new CountDownLatch(1);
     CodeInjectionForTesting.put(
         "RaftServerImpl.appendEntries",

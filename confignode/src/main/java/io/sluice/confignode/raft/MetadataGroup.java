@@ -24,6 +24,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -302,9 +305,21 @@ public final class MetadataGroup implements AutoCloseable {
     return image();
   }
 
-  /** Asks a quorum only if the leader's lease has expired. */
+  /**
+   * Whether this member has applied every entry that was committed before this call. False unless a
+   * quorum confirms its leadership within an election timeout.
+   */
   boolean isCurrent() throws InterruptedException {
-    return proposals.isCurrent(options.electionTimeoutMsMax());
+    try {
+      transport
+          .readBarrier()
+          .await(server().getDivision(groupId))
+          .get(options.electionTimeoutMsMax(), TimeUnit.MILLISECONDS);
+      return true;
+    } catch (TimeoutException | ExecutionException | IOException e) {
+      LOG.debug("Could not confirm leadership with a quorum", e);
+      return false;
+    }
   }
 
   /** The term this member leads in, if it leads and is ready to. */

@@ -81,10 +81,7 @@ final class MetadataProposals {
   }
 
   private void submit(Proposal proposal, CompletableFuture<Outcome> outcome) throws IOException {
-    var request =
-        request(
-            Message.valueOf(UnsafeByteOperations.unsafeWrap(proposal.toBytes())),
-            RaftClientRequest.writeRequestType());
+    var request = request(Message.valueOf(UnsafeByteOperations.unsafeWrap(proposal.toBytes())));
     server
         .get()
         .submitClientRequestAsync(request)
@@ -106,31 +103,14 @@ final class MetadataProposals {
     submit(new Proposal(UUID.randomUUID(), -1, -1, List.of()), new CompletableFuture<>());
   }
 
-  /**
-   * Whether this member has applied every entry that was committed before this call. False for a
-   * leader that cannot confirm its leadership with a quorum within {@code timeoutMs}.
-   */
-  boolean isCurrent(long timeoutMs) throws InterruptedException {
-    try {
-      return server
-          .get()
-          .submitClientRequestAsync(request(Message.EMPTY, RaftClientRequest.readRequestType()))
-          .get(timeoutMs, TimeUnit.MILLISECONDS)
-          .isSuccess();
-    } catch (TimeoutException | ExecutionException | IOException e) {
-      LOG.debug("Could not confirm leadership with a quorum within {} ms", timeoutMs, e);
-      return false;
-    }
-  }
-
-  private RaftClientRequest request(Message message, RaftClientRequest.Type type) {
+  private RaftClientRequest request(Message message) {
     return RaftClientRequest.newBuilder()
         .setClientId(clientId)
         .setServerId(self)
         .setGroupId(groupId)
         .setCallId(callIds.incrementAndGet())
         .setMessage(message)
-        .setType(type)
+        .setType(RaftClientRequest.writeRequestType())
         .build();
   }
 

@@ -45,8 +45,6 @@ final class RaftSettings {
     RaftServerConfigKeys.setCloseThreshold(p, TimeDuration.valueOf(3650, TimeUnit.DAYS));
     GrpcConfigKeys.Server.setHost(p, options.host());
     GrpcConfigKeys.Server.setPort(p, options.port());
-    RaftServerConfigKeys.Read.setOption(p, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
-    RaftServerConfigKeys.Read.setLeaderLeaseEnabled(p, true);
     setTimes(p, options);
     setLog(p, options.segmentBytes());
     RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(p, true);

@@ -61,9 +61,8 @@ class RegionGroupTest {
   private static final long ROWS = 5_000;
 
   /** So long after it was last heard of, nobody votes for another; Ratis reads for 0.9 of it. */
-  private static final Duration LEASE = Duration.ofSeconds(1);
-
   @TempDir Path folder;
+
   private final UUID id = UUID.randomUUID();
   private final DirectPeers peers = new DirectPeers();
   private HostCluster cluster;
@@ -152,14 +151,14 @@ class RegionGroupTest {
     groups.create(id, 1, 2, 3);
     write(0, 10);
     int leader = groups.awaitLeader(id);
+    LocalRegion alone = groups.replica(leader, id);
     for (int node = 1; node <= 3; node++) {
       if (node != leader) {
         cluster.node(node).stop();
       }
     }
-    LocalRegion alone = groups.replica(leader, id);
     // Its lease is over, and for another second it still takes itself for the leader.
-    await().pollDelay(LEASE).until(() -> true);
+    await().pollDelay(Duration.ofMillis(250)).until(() -> true);
     assertThat(alone.readBarrier().get()).isInstanceOf(Unavailable.class);
     ApplyResult result = alone.propose(row(DEVICE, "s", 99, 99)).get();
     assertThat(result).isInstanceOf(Unavailable.class);

@@ -458,7 +458,7 @@ final class SimMember implements RaftGroup {
   }
 
   @Override
-  public CompletableFuture<Message> confirmLeader() {
+  public CompletableFuture<Void> confirmLeader() {
     return CompletableFuture.failedFuture(new UnsupportedOperationException("not simulated"));
   }
 

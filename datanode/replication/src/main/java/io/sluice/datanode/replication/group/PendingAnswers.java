@@ -5,7 +5,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.apache.ratis.protocol.Message;
 
 /**
  * The answers that a log owes. Raft never gives those that are pending when its log fails.
@@ -13,12 +12,12 @@ import org.apache.ratis.protocol.Message;
  */
 @SuppressWarnings({"UndefinedEquals", "CollectionUndefinedEquality"}) // Futures have identity.
 final class PendingAnswers {
-  private final Set<CompletableFuture<Message>> pending = new LinkedHashSet<>();
+  private final Set<CompletableFuture<?>> pending = new LinkedHashSet<>();
   private boolean failed;
 
   /** Returns a future that completes like the answer, or fails at {@link #failAll}. */
-  CompletableFuture<Message> guard(CompletableFuture<Message> answer) {
-    CompletableFuture<Message> guarded = answer.copy();
+  <T> CompletableFuture<T> guard(CompletableFuture<T> answer) {
+    CompletableFuture<T> guarded = answer.copy();
     if (add(guarded)) {
       var unused = guarded.whenComplete((message, failure) -> remove(guarded));
     } else {
@@ -27,17 +26,17 @@ final class PendingAnswers {
     return guarded;
   }
 
-  private synchronized boolean add(CompletableFuture<Message> answer) {
+  private synchronized boolean add(CompletableFuture<?> answer) {
     return !failed && pending.add(answer);
   }
 
-  private synchronized void remove(CompletableFuture<Message> answer) {
+  private synchronized void remove(CompletableFuture<?> answer) {
     pending.remove(answer);
   }
 
   /** Fails all pending and later answers. */
   void failAll() {
-    List<CompletableFuture<Message>> all;
+    List<CompletableFuture<?>> all;
     synchronized (this) {
       failed = true;
       all = List.copyOf(pending);
@@ -45,7 +44,7 @@ final class PendingAnswers {
     all.forEach(PendingAnswers::fail);
   }
 
-  private static void fail(CompletableFuture<Message> answer) {
+  private static void fail(CompletableFuture<?> answer) {
     answer.completeExceptionally(new IOException("the log is closed"));
   }
 }

@@ -96,7 +96,7 @@ public interface RaftGroup extends Closeable {
   CompletableFuture<Message> submit(Message message, WritePart part);
 
   /** Completes normally if a quorum confirms this leader and it has applied all earlier writes. */
-  CompletableFuture<Message> confirmLeader();
+  CompletableFuture<Void> confirmLeader();
 
   /** Returns an entry, or throws if the log does not have it. */
   LogEntryProto entry(long index) throws IOException;

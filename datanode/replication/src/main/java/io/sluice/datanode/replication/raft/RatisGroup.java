@@ -189,19 +189,21 @@ final class RatisGroup implements RaftGroup {
 
   @Override
   public CompletableFuture<Message> submit(Message message, WritePart part) {
-    RaftClientRequest.Type write = RaftClientRequest.writeRequestType();
     return part == null
-        ? submit(message, write, client, nextCall())
-        : submit(message, write, ClientId.valueOf(part.writer()), part.callId());
+        ? submit(message, client, nextCall())
+        : submit(message, ClientId.valueOf(part.writer()), part.callId());
   }
 
   @Override
-  public CompletableFuture<Message> confirmLeader() {
-    return submit(Message.EMPTY, RaftClientRequest.readRequestType(), client, nextCall());
+  public CompletableFuture<Void> confirmLeader() {
+    try {
+      return node.transport.readBarrier().await(division());
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
   }
 
-  private CompletableFuture<Message> submit(
-      Message message, RaftClientRequest.Type type, ClientId by, long callId) {
+  private CompletableFuture<Message> submit(Message message, ClientId by, long callId) {
     RaftClientRequest request =
         RaftClientRequest.newBuilder()
             .setClientId(by)
@@ -209,7 +211,7 @@ final class RatisGroup implements RaftGroup {
             .setGroupId(groupId)
             .setCallId(callId)
             .setMessage(message)
-            .setType(type)
+            .setType(RaftClientRequest.writeRequestType())
             .build();
     try {
       // The server's own method would change threads, and lose the order of the messages.

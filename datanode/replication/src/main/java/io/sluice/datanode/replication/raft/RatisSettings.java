@@ -91,8 +91,6 @@ final class RatisSettings {
     RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);
     // A member that says nothing for this long is not taken in.
     RaftServerConfigKeys.setStagingTimeout(properties, ms(10_000));
-    RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
-    RaftServerConfigKeys.Read.setLeaderLeaseEnabled(properties, true);
     RaftServerConfigKeys.Read.setTimeout(properties, ms(10_000));
     // A machine that was suspended goes on afterwards.
     RaftServerConfigKeys.setCloseThreshold(properties, TimeDuration.valueOf(3650, TimeUnit.DAYS));
