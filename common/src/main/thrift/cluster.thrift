@@ -775,6 +775,8 @@ struct RegisterDataNodeResp {
   7: optional map<string, string> settings
   /** With a refusal: the node was removed from this cluster. Since 0.5.0. */
   8: optional bool removed
+  /** The system clock of the ConfigNode. Since 0.7.0. */
+  9: optional i64 nowMs
 }
 
 struct NodeState {
@@ -1964,6 +1966,8 @@ service DataNodeService {
   HeartbeatResp heartbeat(1: HeartbeatReq req)
   /** Answered once this node's copy of the catalog is of this version or a later one. */
   Status takeCatalog(1: i64 version)
+  /** This node's copy of the catalog, if it is later than that version. Since 0.7.0. */
+  CatalogResp laterCatalog(1: i64 version)
   Status createRegion(1: CreateRegionReq req)
   Status deleteRegion(1: string regionUuid)
   /** At the leader of a shared log: records that a region has ended, even if it has never begun. */

@@ -1,11 +1,14 @@
 package io.sluice.common.time;
 
+import java.util.List;
+
 /**
  * The time of day for decisions that lose data: whether points have expired, whether something is
  * too old to keep. A wall clock may be wrong by decades until somebody corrects it, so it counts
  * only once it has kept step with the monotonic clock for a stated time, since the start and since
  * its last step. Until then the last trusted time advances with the monotonic clock. A wall clock
- * that is behind it counts at once, since an earlier time makes nothing expire. Thread-safe.
+ * that is behind it counts at once, since an earlier time makes nothing expire. A clock that stays
+ * wrong is trusted too, so {@link ExpiryTime} delays the effect of each jump. Thread-safe.
  */
 public final class TrustedTime {
   /** No time is trusted yet: nothing is too old. Below every time stamp. */
@@ -37,19 +40,31 @@ public final class TrustedTime {
   private boolean known;
 
   /**
-   * @param steadyMs for how long the wall clock must have kept step
-   * @param lastTrustedMs what {@link #trustedMs} was some time before this process started, {@link
-   *     #UNKNOWN} for none
+   * The jumps of the trusted time, with their ages at {@link #jumpsAtMs} on the monotonic clock.
    */
-  public TrustedTime(WallClock wall, MonotonicClock elapsed, long steadyMs, long lastTrustedMs) {
+  private List<ExpiryTime.Jump> jumps;
+
+  private long jumpsAtMs;
+
+  /**
+   * @param steadyMs for how long the wall clock must have kept step. With 0, its jumps count at
+   *     once.
+   * @param last what {@link #expiryTime} was some time before this process started
+   * @param aheadMs by how much the wall clock is ahead of another machine's. It counts as a jump if
+   *     there is no last time.
+   */
+  public TrustedTime(
+      WallClock wall, MonotonicClock elapsed, long steadyMs, ExpiryTime last, long aheadMs) {
     this.wall = wall;
     this.elapsed = elapsed;
     this.steadyMs = steadyMs;
     this.steadySinceMs = elapsed.nowMs();
     this.leadAtMs = steadySinceMs;
     this.leadMs = wall.nowMs() - steadySinceMs;
-    this.known = lastTrustedMs != UNKNOWN;
-    this.boundLeadMs = known ? lastTrustedMs - steadySinceMs : leadMs;
+    this.known = last.isKnown();
+    this.boundLeadMs = known ? last.nowMs() - steadySinceMs : leadMs - Math.max(0, aheadMs);
+    this.jumps = last.jumps();
+    this.jumpsAtMs = steadySinceMs;
   }
 
   /**
@@ -57,19 +72,27 @@ public final class TrustedTime {
    *
    * @param steady whether it is trusted
    * @param wallMs what it reads
-   * @param trustedMs see {@link TrustedTime#trustedMs}
    * @param steadySinceMs since when it has kept step, on the monotonic clock
    */
-  public record Standing(boolean steady, long wallMs, long trustedMs, long steadySinceMs) {}
+  public record Standing(boolean steady, long wallMs, long steadySinceMs) {}
 
-  /** Epoch milliseconds, {@link #UNKNOWN} before any was trusted. */
-  public long trustedMs() {
-    return standing().trustedMs();
+  /** Returns the trusted time with the jumps that it includes. */
+  public synchronized ExpiryTime expiryTime() {
+    Reading now = read();
+    if (!known) {
+      return ExpiryTime.UNKNOWN;
+    }
+    ExpiryTime bound = bound(now.atMs());
+    return bound.setTo(Math.min(now.wallMs(), bound.nowMs()));
+  }
+
+  private ExpiryTime bound(long atMs) {
+    return new ExpiryTime(jumpsAtMs + boundLeadMs, jumps).after(atMs - jumpsAtMs);
   }
 
   /**
    * For hiding expired points, which is undone when the clock is corrected: like {@link
-   * #trustedMs}, but while that is unknown, the time that the wall clock had when this process
+   * #expiryTime}, but while that is unknown, the time that the wall clock had when this process
    * started goes on.
    */
   public synchronized long shownMs() {
@@ -79,8 +102,7 @@ public final class TrustedTime {
 
   public synchronized Standing standing() {
     Reading now = read();
-    long trustedMs = known ? Math.min(now.wallMs(), now.atMs() + boundLeadMs) : UNKNOWN;
-    return new Standing(steady(now), now.wallMs(), trustedMs, steadySinceMs);
+    return new Standing(steady(now), now.wallMs(), steadySinceMs);
   }
 
   /**
@@ -95,6 +117,13 @@ public final class TrustedTime {
     follow(wallMs - afterMs, wallMs - beforeMs, afterMs);
     Reading now = new Reading(wallMs, afterMs);
     if (steady(now)) {
+      long boundMs = afterMs + boundLeadMs;
+      if (steadyMs == 0) {
+        jumps = List.of();
+      } else if (boundMs >= SET_FROM_MS && Math.abs(wallMs - boundMs) >= STEP_MS_MIN) {
+        jumps = bound(afterMs).setTo(wallMs).jumps();
+        jumpsAtMs = afterMs;
+      }
       boundLeadMs = wallMs - afterMs;
       known = true;
     } else if (!known) {

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
  */
 class TrustedTimeTest {
   private static final long HOUR_MS = 3_600_000;
+  private static final long DAY_MS = 24 * HOUR_MS;
   private static final long YEAR_MS = 365 * 24 * HOUR_MS;
   private static final long HISTORIES = 2_000;
 
@@ -21,7 +22,22 @@ class TrustedTimeTest {
   private TrustedTime time = started(TrustedTime.UNKNOWN);
 
   private TrustedTime started(long lastTrustedMs) {
-    return new TrustedTime(() -> trueMs + errorMs, () -> elapsedMs, HOUR_MS, lastTrustedMs);
+    return started(ExpiryTime.at(lastTrustedMs), 0);
+  }
+
+  private TrustedTime started(ExpiryTime last, long aheadMs) {
+    return new TrustedTime(() -> trueMs + errorMs, () -> elapsedMs, HOUR_MS, last, aheadMs);
+  }
+
+  private long trustedMs() {
+    return time.expiryTime().nowMs();
+  }
+
+  private void run(long ms) {
+    trustedMs();
+    pass(HOUR_MS);
+    trustedMs();
+    pass(ms - HOUR_MS);
   }
 
   private void pass(long ms) {
@@ -32,47 +48,47 @@ class TrustedTimeTest {
   @Test
   void aNewNodeTrustsItsClockAfterTheStatedTimeOnly() {
     pass(HOUR_MS - 1);
-    assertThat(time.trustedMs()).isEqualTo(TrustedTime.UNKNOWN);
+    assertThat(trustedMs()).isEqualTo(TrustedTime.UNKNOWN);
     assertThat(time.shownMs()).isEqualTo(trueMs);
     pass(1);
-    assertThat(time.trustedMs()).isEqualTo(trueMs);
+    assertThat(trustedMs()).isEqualTo(trueMs);
   }
 
   @Test
   void aClockThatStepsAheadIsFollowedFromWhereItWas() {
     pass(HOUR_MS);
-    time.trustedMs();
+    trustedMs();
     for (long stepMs : new long[] {2_000, HOUR_MS, 30 * YEAR_MS}) {
       errorMs += stepMs;
-      assertThat(time.trustedMs()).as("%d ms ahead", stepMs).isEqualTo(trueMs);
+      assertThat(trustedMs()).as("%d ms ahead", stepMs).isEqualTo(trueMs);
       assertThat(time.shownMs()).isEqualTo(trueMs);
       assertThat(time.standing().steady()).isFalse();
       pass(1_000);
-      assertThat(time.trustedMs()).as("time goes on").isEqualTo(trueMs);
+      assertThat(trustedMs()).as("time goes on").isEqualTo(trueMs);
     }
   }
 
   @Test
   void aClockThatStepsBackExpiresNothingMeanwhile() {
     pass(HOUR_MS);
-    time.trustedMs();
+    trustedMs();
     errorMs = -50 * YEAR_MS;
-    assertThat(time.trustedMs()).isEqualTo(trueMs + errorMs);
+    assertThat(trustedMs()).isEqualTo(trueMs + errorMs);
     pass(10 * HOUR_MS);
-    time.trustedMs();
+    trustedMs();
     errorMs = 0;
-    assertThat(time.trustedMs()).as("corrected").isEqualTo(trueMs);
+    assertThat(trustedMs()).as("corrected").isEqualTo(trueMs);
   }
 
   @Test
   void aBoxThatWasOffForAYearIsTrustedAfterTheStatedTime() {
     pass(HOUR_MS);
-    long last = time.trustedMs();
+    long last = trustedMs();
     trueMs += YEAR_MS;
     time = started(last);
-    assertThat(time.trustedMs()).isEqualTo(last);
+    assertThat(trustedMs()).isEqualTo(last);
     pass(HOUR_MS);
-    assertThat(time.trustedMs()).isEqualTo(trueMs);
+    assertThat(trustedMs()).isEqualTo(trueMs);
   }
 
   @Test
@@ -80,14 +96,14 @@ class TrustedTimeTest {
     errorMs = 10 * YEAR_MS;
     time = started(TrustedTime.UNKNOWN);
     pass(HOUR_MS);
-    long wrong = time.trustedMs();
+    long wrong = trustedMs();
     errorMs = 0;
     time = started(wrong);
-    assertThat(time.trustedMs()).isEqualTo(trueMs);
+    assertThat(trustedMs()).isEqualTo(trueMs);
     pass(HOUR_MS);
-    time.trustedMs();
+    trustedMs();
     errorMs = 10 * YEAR_MS;
-    assertThat(time.trustedMs()).isEqualTo(trueMs);
+    assertThat(trustedMs()).isEqualTo(trueMs);
   }
 
   @Test
@@ -101,10 +117,11 @@ class TrustedTimeTest {
             },
             () -> elapsedMs,
             HOUR_MS,
-            TrustedTime.UNKNOWN);
+            ExpiryTime.UNKNOWN,
+            0);
     for (int i = 0; i < 720; i++) {
       heldUpMs[0] = i % 2 * 10_000;
-      time.trustedMs();
+      trustedMs();
     }
     assertThat(time.standing().steady()).isTrue();
   }
@@ -121,7 +138,7 @@ class TrustedTimeTest {
         long lastsMs = random.nextLong(HOUR_MS);
         for (int look = random.nextInt(4); look >= 0; look--) {
           pass(lastsMs / 4);
-          long nowMs = time.trustedMs();
+          long nowMs = trustedMs();
           assertThat(nowMs).as("seed %d", seed).isLessThanOrEqualTo(trueMs);
           persistedMs = random.nextInt(3) == 0 ? nowMs : persistedMs;
         }
@@ -132,10 +149,76 @@ class TrustedTimeTest {
           time = started(persistedMs);
         }
         if (corrected) {
-          time.trustedMs();
+          trustedMs();
           pass(HOUR_MS);
-          assertThat(time.trustedMs()).as("seed %d", seed).isEqualTo(trueMs);
+          assertThat(trustedMs()).as("seed %d", seed).isEqualTo(trueMs);
         }
+      }
+    }
+  }
+
+  @Test
+  void aClockThatStaysWrongExpiresNothingEarlyForOneTtl() {
+    run(DAY_MS);
+    errorMs = 20 * YEAR_MS;
+    run(29 * DAY_MS);
+    assertThat(time.expiryTime().nowMs(30 * DAY_MS)).isEqualTo(trueMs);
+    assertThat(time.expiryTime().nowMs(7 * DAY_MS)).isEqualTo(trueMs + errorMs);
+
+    errorMs = 0;
+    assertThat(time.expiryTime()).as("corrected").isEqualTo(ExpiryTime.at(trueMs));
+    run(DAY_MS);
+    assertThat(time.expiryTime()).isEqualTo(ExpiryTime.at(trueMs));
+  }
+
+  @Test
+  void aNewNodeWhoseClockIsAheadOfItsClusterExpiresNothingEarly() {
+    errorMs = 20 * YEAR_MS;
+    time = started(ExpiryTime.UNKNOWN, errorMs);
+    run(DAY_MS);
+    assertThat(time.expiryTime().nowMs(30 * DAY_MS)).isEqualTo(trueMs);
+  }
+
+  /** The node runs for eight hours a day, and its jumps are merged many times. */
+  @Test
+  void aNodeThatIsOffEveryNightStoresLittleMoreThanOneTtlOfItsPoints() {
+    for (int day = 0; day < 3_000; day++) {
+      run(8 * HOUR_MS);
+      ExpiryTime last = time.expiryTime();
+      trueMs += 16 * HOUR_MS;
+      time = started(last, 0);
+    }
+    run(8 * HOUR_MS);
+    ExpiryTime now = time.expiryTime();
+    assertThat(now.jumps()).hasSize(ExpiryTime.JUMPS_MAX);
+    for (long ttlMs : new long[] {DAY_MS, 30 * DAY_MS, YEAR_MS}) {
+      long runMs = (ttlMs + trueMs - now.nowMs(ttlMs)) / 3;
+      assertThat(runMs).isBetween(ttlMs, ttlMs * 3 / 2);
+    }
+  }
+
+  /** Whatever the clock does, for however long, if it was right at the start. */
+  @Test
+  void noPointFromBeforeTheFirstErrorExpiresEarly() {
+    for (long seed = 0; seed < HISTORIES; seed++) {
+      Random random = new Random(seed);
+      long ttlMs = DAY_MS + random.nextLong(YEAR_MS);
+      errorMs = 0;
+      time = started(TrustedTime.UNKNOWN);
+      run(HOUR_MS);
+      long writtenMs = trueMs;
+      ExpiryTime saved = time.expiryTime();
+      while (trueMs - writtenMs < ttlMs) {
+        assertThat(time.expiryTime().nowMs(ttlMs)).as("seed %d", seed).isLessThanOrEqualTo(trueMs);
+        if (random.nextBoolean() && time.standing().steady()) {
+          saved = time.expiryTime();
+        }
+        errorMs = random.nextInt(4) == 0 ? 0 : error(random);
+        if (random.nextInt(3) == 0) {
+          trueMs += random.nextLong(HOUR_MS);
+          time = started(saved, 0);
+        }
+        run(HOUR_MS + random.nextLong(ttlMs / 100));
       }
     }
   }

@@ -11,6 +11,7 @@ import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimePrecision;
+import io.sluice.common.time.WallClock;
 import io.sluice.confignode.controller.LeaderTasks;
 import io.sluice.confignode.core.command.CheckedRegistration;
 import io.sluice.confignode.core.command.NodeCommand;
@@ -108,6 +109,7 @@ final class Registration {
     leader.nodeRegistered(id);
     ClusterImage image = group.image();
     return new RegisterDataNodeResp(new Status(StatusCode.SUCCESS, ""))
+        .setNowMs(WallClock.SYSTEM.nowMs())
         .setClusterId(ImageConverter.clusterId(decided.image()))
         .setNodeId(id)
         .setCatalog(CatalogConverter.whole(image).setFeatures(features))

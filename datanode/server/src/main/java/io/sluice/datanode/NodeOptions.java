@@ -166,12 +166,13 @@ record NodeOptions(Settings settings) {
         settings.get(Parameters.DN_SYNC_BACKLOG_POLICY).equals(Parameters.DROP_OLDEST));
   }
 
-  ClockWatch clockWatch(MonotonicClock clock) throws IOException {
+  ClockWatch clockWatch(MonotonicClock clock, long aheadMs) throws IOException {
     return ClockWatch.open(
         settings.folder(Parameters.DN_SYSTEM_DIR),
         WallClock.SYSTEM,
         clock,
-        settings.get(Parameters.DN_CLOCK_STEADY_MS));
+        settings.get(Parameters.DN_CLOCK_STEADY_MS),
+        aheadMs);
   }
 
   /** The node as a whole is read-only once the disk with the most room is nearly full. */

@@ -123,7 +123,10 @@ final class RegionServices {
         resources.add(
             new RegionRoutes(local, catalog, RegionRoutes.Options.DEFAULT, node.tls, node.clock));
 
-    clockWatch = resources.add(node.options.clockWatch(node.clock)).lookingBy(node.checks);
+    clockWatch =
+        resources
+            .add(node.options.clockWatch(node.clock, cluster.joined.clockAheadMs()))
+            .lookingBy(node.checks);
     expiry = new Expiry(catalog::index, clockWatch.time());
     revertedTtls =
         new RevertedTtls(node.settings.folder(Parameters.DN_SYSTEM_DIR), catalog::catalog);
@@ -132,6 +135,7 @@ final class RegionServices {
         new CatalogRegions(
             catalog,
             cluster.freshness,
+            peers.catalogs(),
             cluster.configNode,
             routes::to,
             expiry,

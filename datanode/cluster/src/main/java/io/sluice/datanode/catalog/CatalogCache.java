@@ -153,7 +153,7 @@ public final class CatalogCache {
    * Applies an answer. False when another one was applied meanwhile, so that this change has a
    * different base.
    */
-  private synchronized boolean take(CatalogResp answer) {
+  synchronized boolean take(CatalogResp answer) {
     CatalogIndex before = current;
     if (answer.isSetChange() && answer.getChange().getVersion() > before.version()) {
       if (answer.getChange().getSince() != before.version()) {

@@ -174,8 +174,8 @@ public final class CatalogFreshness {
     if (!failing) {
       failing = true;
       LOG.warn(
-          "Cannot refresh the catalog. Until a ConfigNode is reachable, queries can miss databases"
-              + " that were created through other DataNodes, and deletions with wildcards fail: {}",
+          "Cannot refresh the catalog. Until a ConfigNode is reachable, queries across databases"
+              + " need all DataNodes, and deletions with wildcards fail: {}",
           cause.getMessage());
     }
   }

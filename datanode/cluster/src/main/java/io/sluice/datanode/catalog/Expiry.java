@@ -1,5 +1,6 @@
 package io.sluice.datanode.catalog;
 
+import io.sluice.common.time.ExpiryTime;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TrustedTime;
 import io.sluice.common.ttl.DatabaseTtl;
@@ -63,9 +64,9 @@ public record Expiry(Supplier<CatalogIndex> catalog, TrustedTime time) {
     if (ttlMs == 0) {
       return Long.MIN_VALUE;
     }
-    long trustedMs = time.trustedMs();
-    return trustedMs == TrustedTime.UNKNOWN
-        ? Long.MIN_VALUE
-        : DatabaseTtl.firstTime(ttlMs, trustedMs, precision());
+    ExpiryTime trusted = time.expiryTime();
+    return trusted.isKnown()
+        ? DatabaseTtl.firstTime(ttlMs, trusted.nowMs(ttlMs), precision())
+        : Long.MIN_VALUE;
   }
 }

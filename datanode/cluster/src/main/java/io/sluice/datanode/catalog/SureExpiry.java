@@ -2,7 +2,7 @@ package io.sluice.datanode.catalog;
 
 import io.sluice.common.sync.ManagedKind;
 import io.sluice.common.sync.manage.ReceivedSetting;
-import io.sluice.common.time.TrustedTime;
+import io.sluice.common.time.ExpiryTime;
 import io.sluice.storage.region.compact.DeviceExpiry;
 import io.sluice.storage.region.compact.FileExpiry;
 import java.util.Optional;
@@ -26,16 +26,13 @@ public record SureExpiry(
 
   @Override
   public Optional<DeviceExpiry> of(String database) {
-    long nowMs = expiry.time().trustedMs();
+    ExpiryTime now = expiry.time().expiryTime();
     CatalogIndex index = expiry.catalog().get();
     boolean outdated =
         index.received(ManagedKind.TTL).filter(ttl -> !isAllowed.test(ttl.accepted())).isPresent();
-    return outdated
-            || nowMs == TrustedTime.UNKNOWN
-            || confirmedMsAgo.getAsLong() > UNCONFIRMED_MS_MAX
+    return outdated || !now.isKnown() || confirmedMsAgo.getAsLong() > UNCONFIRMED_MS_MAX
         ? Optional.empty()
         : Optional.of(
-            new DeviceExpiry(
-                index.ttl(database), index.ownTtl(database), nowMs, expiry.precision()));
+            new DeviceExpiry(index.ttl(database), index.ownTtl(database), now, expiry.precision()));
   }
 }

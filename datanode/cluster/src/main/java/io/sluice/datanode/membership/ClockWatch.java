@@ -2,6 +2,7 @@ package io.sluice.datanode.membership;
 
 import io.sluice.common.problem.Durations;
 import io.sluice.common.thread.Lane;
+import io.sluice.common.time.ExpiryTime;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.TrustedTime;
 import io.sluice.common.time.WallClock;
@@ -46,13 +47,15 @@ public final class ClockWatch implements AutoCloseable {
   /**
    * @param folder where the last trusted time is kept
    * @param steadyMs see {@link TrustedTime}
+   * @param aheadMs by how much the clock is ahead of the leading ConfigNode's
    */
-  public static ClockWatch open(Path folder, WallClock wall, MonotonicClock clock, long steadyMs)
+  public static ClockWatch open(
+      Path folder, WallClock wall, MonotonicClock clock, long steadyMs, long aheadMs)
       throws IOException {
     TrustedTimeFile file =
         new TrustedTimeFile(Files.createDirectories(folder).resolve("trusted-time"));
     return new ClockWatch(
-        new TrustedTime(wall, clock, steadyMs, file.read()), file, clock, steadyMs);
+        new TrustedTime(wall, clock, steadyMs, file.read(), aheadMs), file, clock, steadyMs);
   }
 
   public TrustedTime time() {
@@ -75,7 +78,7 @@ public final class ClockWatch implements AutoCloseable {
       steady = now.steady();
     }
     if (now.steady() && nowMs - writtenAtMs >= WRITE_MS) {
-      write(now.trustedMs());
+      write();
       writtenAtMs = nowMs;
     }
   }
@@ -85,19 +88,20 @@ public final class ClockWatch implements AutoCloseable {
       LOG.info("The system clock is trusted: points expire by it");
       return;
     }
+    ExpiryTime trusted = time.expiryTime();
     LOG.warn(
         "The system clock {} {}. TTLs use it after it has run for {} without jumping. Until then, {}",
         stepped ? "was set to" : "reads",
         Instant.ofEpochMilli(now.wallMs()),
         Durations.roughly(steadyMs),
-        now.trustedMs() == TrustedTime.UNKNOWN
+        !trusted.isKnown()
             ? "no point is left out of a pipe or removed because of a TTL"
-            : "points expire as of " + Instant.ofEpochMilli(now.trustedMs()));
+            : "points expire as of " + Instant.ofEpochMilli(trusted.nowMs()));
   }
 
-  private void write(long trustedMs) {
+  private void write() {
     try {
-      file.write(trustedMs);
+      file.write(time.expiryTime());
     } catch (IOException e) {
       LOG.warn("The trusted time cannot be written; the next start goes by an older one", e);
     }
@@ -108,7 +112,7 @@ public final class ClockWatch implements AutoCloseable {
   public synchronized void close() {
     TrustedTime.Standing now = time.standing();
     if (now.steady()) {
-      write(now.trustedMs());
+      write();
     }
   }
 }

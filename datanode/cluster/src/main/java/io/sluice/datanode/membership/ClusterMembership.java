@@ -16,6 +16,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.thread.Backoff;
 import io.sluice.common.time.TimePrecision;
+import io.sluice.common.time.WallClock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -64,9 +65,15 @@ public final class ClusterMembership {
    * @param catalog databases, regions and nodes
    * @param pipes the pipe table, null when the ConfigNode sent none
    * @param sharedLogs those that this node has created and must have on disk
+   * @param clockAheadMs by how much this node's clock is ahead of the leading ConfigNode's
    */
   public record Joined(
-      UUID clusterId, int nodeId, Catalog catalog, PipeTable pipes, List<UUID> sharedLogs) {}
+      UUID clusterId,
+      int nodeId,
+      Catalog catalog,
+      PipeTable pipes,
+      List<UUID> sharedLogs,
+      long clockAheadMs) {}
 
   public ClusterMembership(Options options, ConfigNodeClient configNode) {
     this.options = options;
@@ -112,7 +119,12 @@ public final class ClusterMembership {
             ? answer.getSharedLogs().stream().map(UUID::fromString).toList()
             : List.of();
     return new Joined(
-        now.clusterId(), now.nodeId(), answer.getCatalog(), answer.getPipes(), sharedLogs);
+        now.clusterId(),
+        now.nodeId(),
+        answer.getCatalog(),
+        answer.getPipes(),
+        sharedLogs,
+        answer.isSetNowMs() ? WallClock.SYSTEM.nowMs() - answer.getNowMs() : 0);
   }
 
   /**

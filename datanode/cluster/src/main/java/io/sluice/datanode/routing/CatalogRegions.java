@@ -13,6 +13,7 @@ import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.catalog.CatalogFreshness;
 import io.sluice.datanode.catalog.CatalogIndex;
 import io.sluice.datanode.catalog.Expiry;
+import io.sluice.datanode.catalog.PeerCatalogs;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +32,7 @@ public final class CatalogRegions implements ClusterRegions {
 
   private final CatalogCache cache;
   private final CatalogFreshness freshness;
+  private final PeerCatalogs peers;
   private final ConfigNodeClient configNode;
   private final Function<UUID, RegionAccess> access;
   private final Expiry expiry;
@@ -48,12 +50,14 @@ public final class CatalogRegions implements ClusterRegions {
   public CatalogRegions(
       CatalogCache cache,
       CatalogFreshness freshness,
+      PeerCatalogs peers,
       ConfigNodeClient configNode,
       Function<UUID, RegionAccess> access,
       Expiry expiry,
       ParallelCalls calls) {
     this.cache = cache;
     this.freshness = freshness;
+    this.peers = peers;
     this.configNode = configNode;
     this.access = access;
     this.expiry = expiry;
@@ -143,13 +147,8 @@ public final class CatalogRegions implements ClusterRegions {
 
   @Override
   public void refreshForRead(List<PathPattern> patterns) throws StatusException {
-    if (!inKnownDatabases(patterns)
-        && !freshness.refreshIfReachable()
-        && cache.index().databasesOf(patterns).isEmpty()) {
-      throw new StatusException(
-          StatusCode.INTERNAL_ERROR,
-          "No ConfigNode answers as leader, and this DataNode knows no database that matches the"
-              + " paths. Try again when a ConfigNode is reachable.");
+    if (!inKnownDatabases(patterns) && !freshness.refreshIfReachable()) {
+      peers.takeLatest();
     }
   }
 

@@ -57,9 +57,10 @@ public interface ClusterRegions {
   void refreshIfReachable();
 
   /**
-   * Makes {@link #databasesOf} current for these patterns if a ConfigNode is reachable.
+   * Makes {@link #databasesOf} current for these patterns.
    *
-   * @throws StatusException if none is reachable and no known database matches
+   * @throws StatusException if they can match an unknown database, and neither a ConfigNode nor all
+   *     DataNodes are reachable
    */
   void refreshForRead(List<PathPattern> patterns) throws StatusException;
 

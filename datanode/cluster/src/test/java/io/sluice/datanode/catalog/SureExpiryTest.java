@@ -7,6 +7,7 @@ import io.sluice.common.rpc.DatabaseInfo;
 import io.sluice.common.rpc.ReceivedSettingInfo;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.ReceivedSetting;
+import io.sluice.common.time.ExpiryTime;
 import io.sluice.common.time.TrustedTime;
 import io.sluice.common.value.Fields;
 import io.sluice.storage.region.image.RegionImage;
@@ -33,7 +34,7 @@ class SureExpiryTest {
   private final Expiry expiry =
       new Expiry(
           () -> new CatalogIndex(catalog),
-          new TrustedTime(() -> wallMs, () -> elapsedMs, HOUR_MS, TrustedTime.UNKNOWN));
+          new TrustedTime(() -> wallMs, () -> elapsedMs, HOUR_MS, ExpiryTime.UNKNOWN, 0));
   private boolean allowed = true;
   private final SureExpiry sure = new SureExpiry(expiry, () -> confirmedMsAgo, ttl -> allowed);
 
@@ -56,6 +57,21 @@ class SureExpiryTest {
     pass(1);
     assertThat(firstTime("root.x")).isEqualTo(wallMs - TTL_MS);
     assertThat(firstTime("root.y")).isEqualTo(Long.MIN_VALUE);
+  }
+
+  @Test
+  void aClockThatStaysAheadRemovesNothingBeforeItsTime() {
+    database.setTtlMs(24 * HOUR_MS);
+    pass(HOUR_MS);
+    long before = firstTime("root.x");
+    wallMs += 1_000 * HOUR_MS;
+    for (int hour = 0; hour < 24; hour++) {
+      assertThat(firstTime("root.x")).isEqualTo(before + hour * HOUR_MS);
+      assertThat(expiry.firstTime("root.x")).isEqualTo(before + hour * HOUR_MS);
+      pass(HOUR_MS);
+    }
+    pass(HOUR_MS);
+    assertThat(firstTime("root.x")).isEqualTo(wallMs - 24 * HOUR_MS);
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.sluice.common.rpc.DataNodeService;
 import io.sluice.common.rpc.Endpoint;
 import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.thread.Lane;
+import io.sluice.common.time.ExpiryTime;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.TrustedTime;
 import io.sluice.common.time.WallClock;
@@ -194,13 +195,19 @@ public abstract class LoopbackNode {
     expiry =
         new Expiry(
             catalog::index,
-            new TrustedTime(WallClock.SYSTEM, MonotonicClock.SYSTEM, 0, TrustedTime.UNKNOWN));
+            new TrustedTime(WallClock.SYSTEM, MonotonicClock.SYSTEM, 0, ExpiryTime.UNKNOWN, 0));
     ExecutorService refresher = Executors.newSingleThreadExecutor();
     open.push(refresher::shutdownNow);
     freshness = new CatalogFreshness(catalog::probe, refresher, MonotonicClock.SYSTEM);
     clusterRegions =
         new CatalogRegions(
-            catalog, freshness, client, routes::to, expiry, closing(new ParallelCalls(2, 2)));
+            catalog,
+            freshness,
+            peers.catalogs(),
+            client,
+            routes::to,
+            expiry,
+            closing(new ParallelCalls(2, 2)));
   }
 
   /** Starts serving calls. */

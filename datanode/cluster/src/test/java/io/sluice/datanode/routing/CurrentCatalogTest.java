@@ -61,14 +61,21 @@ class CurrentCatalogTest {
     cluster.configNode.leads = false;
 
     stale.refreshForRead(patterns("root.**"));
-    assertThat(stale.databasesOf(patterns("root.**"))).contains("root.old");
+    assertThat(stale.databasesOf(patterns("root.**"))).containsExactly("root.b", "root.old");
     stale.refreshForDeletion(patterns("root.old.d.s"));
-    assertThatExceptionOfType(StatusException.class)
-        .isThrownBy(() -> stale.refreshForRead(patterns("root.unknown.**")))
-        .withMessageContaining("knows no database");
     assertThatExceptionOfType(StatusException.class)
         .isThrownBy(() -> stale.refreshForDeletion(patterns("root.**")))
         .withMessageStartingWith("Nothing was deleted");
+  }
+
+  @Test
+  void withoutALeaderAndAPeerOnlyReadsOfKnownDatabasesContinue() throws Exception {
+    cluster.configNode.leads = false;
+    cluster.nodes.get(1).stop();
+    stale.refreshForRead(patterns("root.old.**"));
+    assertThatExceptionOfType(StatusException.class)
+        .isThrownBy(() -> stale.refreshForRead(patterns("root.**")))
+        .withMessageContaining("nor DataNode " + cluster.nodes.get(1).id + " answers");
   }
 
   @Test

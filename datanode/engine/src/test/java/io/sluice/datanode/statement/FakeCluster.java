@@ -13,6 +13,7 @@ import io.sluice.common.rpc.RoleInfo;
 import io.sluice.common.rpc.UserInfo;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.ExpiryTime;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TrustedTime;
@@ -167,7 +168,7 @@ public final class FakeCluster extends FakeDatabases {
         (region, parts, without) -> Optional.empty(),
         new Expiry(
             () -> new CatalogIndex(catalog()),
-            new TrustedTime(clock(), MonotonicClock.SYSTEM, 0, TrustedTime.UNKNOWN)),
+            new TrustedTime(clock(), MonotonicClock.SYSTEM, 0, ExpiryTime.UNKNOWN, 0)),
         this::features,
         () -> false,
         MonotonicClock.SYSTEM);

@@ -1,5 +1,6 @@
 package io.sluice.storage.region.compact;
 
+import io.sluice.common.time.ExpiryTime;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.ttl.DatabaseTtl;
 import io.sluice.storage.region.image.RegionImage;
@@ -9,15 +10,17 @@ import io.sluice.storage.region.image.RegionImage;
  *
  * @param own the TTLs without those that a receiver has set
  */
-public record DeviceExpiry(DatabaseTtl ttl, DatabaseTtl own, long nowMs, TimePrecision precision) {
-  /** Describes TTLs that no receiver has changed. */
+public record DeviceExpiry(
+    DatabaseTtl ttl, DatabaseTtl own, ExpiryTime time, TimePrecision precision) {
+  /** Describes TTLs that no receiver has changed, by a clock that has never jumped. */
   public DeviceExpiry(DatabaseTtl ttl, long nowMs, TimePrecision precision) {
-    this(ttl, ttl, nowMs, precision);
+    this(ttl, ttl, ExpiryTime.at(nowMs), precision);
   }
 
   /** Returns the timestamp before which even unsent points may be dropped when space runs out. */
   public long firstUndroppableTime(RegionImage region) {
-    return Math.min(firstTime(region), new DeviceExpiry(own, nowMs, precision).firstTime(region));
+    return Math.min(
+        firstTime(region), new DeviceExpiry(own, own, time, precision).firstTime(region));
   }
 
   /**
@@ -56,6 +59,6 @@ public record DeviceExpiry(DatabaseTtl ttl, DatabaseTtl own, long nowMs, TimePre
 
   /** Returns the first timestamp that has not expired under a TTL, or Long.MIN_VALUE. */
   public long firstTime(long ttlMs) {
-    return DatabaseTtl.firstTime(ttlMs, nowMs, precision);
+    return DatabaseTtl.firstTime(ttlMs, time.nowMs(ttlMs), precision);
   }
 }

@@ -59,9 +59,9 @@ public final class ExpiryPlan {
     }
     long stepMs = Math.max(1, ttlMs / REWRITES_PER_TTL);
     // The cutoff moves in steps, so that a rewritten file is not due again immediately.
-    long cutoffMs = expiry.nowMs() - ttlMs;
+    long cutoffMs = expiry.time().nowMs(ttlMs) - ttlMs;
     long beforeMs = expiry.precision().fromMs(cutoffMs - Math.floorMod(cutoffMs, stepMs));
-    long future = expiry.precision().fromMs(expiry.nowMs() + stepMs);
+    long future = expiry.precision().fromMs(expiry.time().nowMs() + stepMs);
     List<SealedFile> due =
         files.stream()
             .filter(file -> file.end() <= last && file.times().first() < beforeMs)

@@ -4,6 +4,7 @@ import io.sluice.common.file.DurableFiles;
 import io.sluice.common.net.CallBacks;
 import io.sluice.common.net.InternalClients;
 import io.sluice.common.net.NodeTls;
+import io.sluice.common.rpc.CatalogResp;
 import io.sluice.common.rpc.DataNodeLocation;
 import io.sluice.common.rpc.DataNodeService;
 import io.sluice.common.rpc.FileChunkResp;
@@ -18,6 +19,7 @@ import io.sluice.common.thread.Backoff;
 import io.sluice.common.thread.RateLimiter;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.catalog.CatalogCache;
+import io.sluice.datanode.catalog.PeerCatalogs;
 import io.sluice.datanode.internal.message.FileChunks;
 import io.sluice.datanode.membership.RemoteFailure;
 import io.sluice.datanode.request.RegionMessages;
@@ -59,6 +61,9 @@ public final class ThriftPeers implements PeerReplicas, AutoCloseable {
   /** A peer that cannot be reached is tried no longer for a load's file: others may have it. */
   private static final long LOAD_STALL_MS_MAX = 5_000;
 
+  /** A query waits for this answer. */
+  private static final int CATALOG_MS_MAX = 3_000;
+
   private final int selfId;
   private final CatalogCache catalog;
   private final Options options;
@@ -66,6 +71,7 @@ public final class ThriftPeers implements PeerReplicas, AutoCloseable {
   private volatile boolean listening;
   private final MonotonicClock clock;
   private final InternalClients<DataNodeService.Client> clients;
+  private final InternalClients<DataNodeService.Client> catalogClients;
   private final CallBacks<DataNodeService.Client> callBacks;
 
   /**
@@ -94,6 +100,9 @@ public final class ThriftPeers implements PeerReplicas, AutoCloseable {
     this.options = options;
     this.clock = clock;
     this.callBacks = new CallBacks<>(new DataNodeService.Client.Factory(), tls);
+    this.catalogClients =
+        new InternalClients<>(
+            new DataNodeService.Client.Factory(), tls, options.connectTimeoutMs(), CATALOG_MS_MAX);
     this.clients =
         new InternalClients<>(
             new DataNodeService.Client.Factory(),
@@ -200,6 +209,20 @@ public final class ThriftPeers implements PeerReplicas, AutoCloseable {
         return 0;
       }
       throw new IOException("DataNode " + node + " did not report its condition", e);
+    }
+  }
+
+  /** Returns access to the catalogs of the other DataNodes. */
+  public PeerCatalogs catalogs() {
+    return new PeerCatalogs(selfId, catalog, this::laterCatalog);
+  }
+
+  private CatalogResp laterCatalog(DataNodeLocation node, long version) throws IOException {
+    try {
+      return catalogClients.callIdempotent(
+          node.getInternal(), client -> client.laterCatalog(version));
+    } catch (TException e) {
+      throw new IOException(e);
     }
   }
 
@@ -424,6 +447,7 @@ public final class ThriftPeers implements PeerReplicas, AutoCloseable {
   @Override
   public void close() {
     callBacks.close();
+    catalogClients.close();
     clients.close();
   }
 }

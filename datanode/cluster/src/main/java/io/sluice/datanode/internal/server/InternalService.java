@@ -9,6 +9,8 @@ import io.sluice.common.node.NodeProblems;
 import io.sluice.common.rpc.BackgroundTasksResp;
 import io.sluice.common.rpc.BackupJob;
 import io.sluice.common.rpc.BackupJobResp;
+import io.sluice.common.rpc.Catalog;
+import io.sluice.common.rpc.CatalogResp;
 import io.sluice.common.rpc.ChangeRegionMembersReq;
 import io.sluice.common.rpc.CollectorInfo;
 import io.sluice.common.rpc.ContinuousQueryRun;
@@ -146,6 +148,13 @@ public final class InternalService extends RegionCalls {
   @Override
   public Status takeCatalog(long version) {
     return done("Take catalog", () -> ports.catalog().awaitVersion(version));
+  }
+
+  @Override
+  public CatalogResp laterCatalog(long version) {
+    Catalog own = ports.catalog().catalog();
+    return new CatalogResp(new Status(StatusCode.SUCCESS, ""))
+        .setCatalog(own.getVersion() > version ? own : null);
   }
 
   private HeartbeatResp failedHeartbeat(Status status) {

@@ -64,7 +64,7 @@ public final class DatabaseStatements {
       return new StatementResult.Done(
           delete(drop.patterns().stream().map(PathPattern::of).toList(), drop.force()));
     }
-    regions.refreshIfReachable();
+    regions.refreshForRead(List.of(PathPattern.parse("root.**")));
     if (statement instanceof DatabaseStatement.Show show) {
       return show(PathPattern.of(show.pattern()), show.details())
           .slice(show.rows().limit(), show.rows().offset())
@@ -299,7 +299,7 @@ public final class DatabaseStatements {
   public StatementResult flush(ClusterStatement.Flush flush) throws StatusException {
     List<String> names = flush.databases().stream().map(path -> String.join(".", path)).toList();
     if (names.isEmpty()) {
-      regions.refreshIfReachable();
+      regions.refreshForRead(List.of(PathPattern.parse("root.**")));
       names = regions.catalog().getDatabases().stream().map(DatabaseInfo::getName).toList();
     } else {
       for (String name : names) {

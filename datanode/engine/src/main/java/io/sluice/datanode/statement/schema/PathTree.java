@@ -45,7 +45,7 @@ final class PathTree {
 
   /** Paths one node below those that the pattern matches, with their types. */
   Map<String, NodeType> children(PathPattern pattern) throws StatusException {
-    regions.refreshIfReachable();
+    regions.refreshForRead(List.of(pattern));
     TreeMap<String, NodeType> children = new TreeMap<>();
     for (DatabaseInfo database : regions.catalog().getDatabases()) {
       List<String> nodes = PathPattern.split(database.getName());
@@ -90,7 +90,7 @@ final class PathTree {
    * @param level 0 for root
    */
   int nodes(PathPattern pattern, int level) throws StatusException {
-    regions.refreshIfReachable();
+    regions.refreshForRead(List.of(pattern));
     Set<String> nodes = new HashSet<>();
     for (DatabaseInfo database : regions.catalog().getDatabases()) {
       addNode(nodes, PathPattern.split(database.getName()), pattern, level);

@@ -41,7 +41,7 @@ public final class CatalogHistory implements TargetHistory {
     List<PathPattern> patterns = List.of(PathPattern.parse(prefix + ".**"));
     List<StoredSeries> found = new ArrayList<>();
     try {
-      regions.refreshIfReachable();
+      regions.refreshForRead(patterns);
       for (String database : regions.databasesOf(patterns)) {
         for (RegionAccess region : regions.regions(database)) {
           region.ask(new SeriesRequest(patterns)).forEach(info -> found.add(info.stored()));

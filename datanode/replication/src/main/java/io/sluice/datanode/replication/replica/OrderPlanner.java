@@ -269,7 +269,7 @@ final class OrderPlanner {
   }
 
   private void warnOfFuturePoints(SealedFile file, DeviceExpiry expiry) {
-    if (file.times().last() > expiry.precision().fromMs(expiry.nowMs())) {
+    if (file.times().last() > expiry.precision().fromMs(expiry.time().nowMs())) {
       LOG.warn(
           "Region {} of {} has a point at {}, which is in the future. Its file is rewritten so that the"
               + " other points can expire. Check the clocks of the sensors, and delete the point.",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.time.ExpiryTime;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.ttl.DatabaseTtl;
@@ -280,7 +281,7 @@ class FileExpiryTest {
                 new DeviceExpiry(
                     received,
                     new DatabaseTtl("root.x", ownMs.get(), new TreeMap<>()),
-                    1_000,
+                    ExpiryTime.at(1_000),
                     TimePrecision.MILLISECOND)));
     await()
         .during(Duration.ofSeconds(5))
