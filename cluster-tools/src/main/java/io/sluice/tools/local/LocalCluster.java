@@ -44,7 +44,9 @@ public final class LocalCluster implements AutoCloseable {
     this.name = name;
     this.folder = folder.resolve(name);
     this.launcher = launcher;
-    this.settings = Map.copyOf(settings);
+    this.settings = new HashMap<>(settings);
+    // Measurements with different numbers of nodes must do the same work.
+    this.settings.putIfAbsent("data_replication_factor", "1");
     this.network = network;
   }
 

@@ -29,15 +29,25 @@ public final class Parameters {
           "defaultCluster",
           AT_RESTART,
           "The name of the cluster. A node joins only a cluster that has the same" + " name.");
+
+  /** The value of {@link #DATA_REPLICATION_FACTOR} for {@code auto}. */
+  public static final int AUTOMATIC_FACTOR = 0;
+
   public static final Parameter<Integer> DATA_REPLICATION_FACTOR =
       listed(
           "data_replication_factor",
           COMMON,
-          Parameter.integer(1, 3),
-          "1",
+          Parameter.parsed(
+              "auto, 1, 2, 3",
+              text ->
+                  text.equalsIgnoreCase("auto")
+                      ? AUTOMATIC_FACTOR
+                      : Parameter.integer(1, 3).parse(text)),
+          "auto",
           AT_LOAD_CONFIGURATION,
           "The number of replicas of each region, for databases that are created"
-              + " without DATA_REPLICATION_FACTOR. With 3, a region stays available while"
+              + " without DATA_REPLICATION_FACTOR. auto means 3 if the cluster has at least three"
+              + " DataNodes, and otherwise 1. With 3, a region stays available while"
               + " one DataNode is down. With 2, it needs both DataNodes.");
   public static final Parameter<Boolean> BALANCER_ENABLED =
       listed(
@@ -552,7 +562,7 @@ public final class Parameters {
           AT_RESTART,
           "Expired files are deleted only after the system clock has run without a"
               + " jump for this many milliseconds since the node started. Choose more than"
-              + " the time that it takes to correct a wrong clock.");
+              + " the time that it takes to correct a wrong clock. With 0, the node follows every jump at once.");
   public static final Parameter<Integer> DN_METRICS_PORT =
       listed(
           "dn_metric_prometheus_reporter_port",

@@ -49,6 +49,8 @@ class ConfFilesTest {
         comment(text, parameter.meaning());
         comment(text, "Datatype: " + parameter.type().name() + ", " + parameter.type().range());
         comment(text, "Effective: " + parameter.reload().text());
+        // Version 0.6.0 rejects this default, and reads the new files until it is replaced.
+        text.append(parameter.equals(Parameters.DATA_REPLICATION_FACTOR) ? "#" : "");
         text.append(parameter.key()).append('=').append(parameter.defaultText()).append("\n");
       }
     }

@@ -1,5 +1,6 @@
 package io.sluice.confignode.service;
 
+import io.sluice.common.config.Parameters;
 import io.sluice.common.continuous.ResultState;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.feature.FeatureLevels;
@@ -44,6 +45,7 @@ import io.sluice.confignode.controller.LeaderTasks;
 import io.sluice.confignode.core.command.AddReceipt;
 import io.sluice.confignode.core.command.Command;
 import io.sluice.confignode.core.command.ContinuousQueryCommand;
+import io.sluice.confignode.core.command.CreateDefaultDatabase;
 import io.sluice.confignode.core.command.DatabaseCommand;
 import io.sluice.confignode.core.command.FunctionCommand;
 import io.sluice.confignode.core.command.PipeRequest;
@@ -190,7 +192,7 @@ public final class ConfigNodeHandler extends PlacementCalls {
                   ? req.getDataReplicationFactor()
                   : variables.dataReplicationFactor(own);
           boolean shared = leader.features().supports(Feature.SHARED_LOGS);
-          leader.decide(
+          var wish =
               new DatabaseCommand.CreateDatabase(
                   req.getName(),
                   req.isIfNotExists(),
@@ -203,7 +205,10 @@ public final class ConfigNodeHandler extends PlacementCalls {
                           : Math.min(nodes.size(), DEFAULT_REGIONS_MAX)),
                   shared ? uuids(leader.health().diskCount(nodes)) : List.of(),
                   leader.health().impaired(),
-                  req.isSetTtlMs() ? req.getTtlMs() : Database.NO_TTL));
+                  req.isSetTtlMs() ? req.getTtlMs() : Database.NO_TTL);
+          boolean chosen =
+              req.isSetDataReplicationFactor() || factor != Parameters.AUTOMATIC_FACTOR;
+          leader.decide(chosen ? wish : new CreateDefaultDatabase(wish));
           if (group.image().databases().unmade(req.getName())) {
             leader.settleRegions(Set.of(req.getName()));
           }

@@ -5,6 +5,7 @@ import io.sluice.common.config.Parameters;
 import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.node.NodeConfiguration;
+import io.sluice.confignode.core.command.CreateDefaultDatabase;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -24,7 +25,9 @@ public record Variables(int dataReplicationFactor, double diskSpaceWarningThresh
   /** Returns the factor in force, which SET CONFIGURATION may have changed since the start. */
   int dataReplicationFactor(NodeConfiguration own) {
     String running = own.running().get(Parameters.DATA_REPLICATION_FACTOR.key());
-    return running == null ? dataReplicationFactor : Integer.parseInt(running);
+    return running == null
+        ? dataReplicationFactor
+        : Parameters.DATA_REPLICATION_FACTOR.type().parse(running);
   }
 
   /**
@@ -38,7 +41,12 @@ public record Variables(int dataReplicationFactor, double diskSpaceWarningThresh
       ClusterImage image,
       ClusterFeatures features,
       Map<String, String> running) {
-    String factor = Integer.toString(dataReplicationFactor(own));
+    int set = dataReplicationFactor(own);
+    String factor =
+        Integer.toString(
+            set == Parameters.AUTOMATIC_FACTOR
+                ? CreateDefaultDatabase.replicationFactor(image)
+                : set);
     Map<String, String> variables = new LinkedHashMap<>();
     image.identity().ifPresent(identity -> variables.put("ClusterName", identity.clusterName()));
     variables.put("DataReplicationFactor", factor);

@@ -16,6 +16,7 @@ public sealed interface Command
         NodeCommand,
         CheckedRegistration,
         DatabaseCommand,
+        CreateDefaultDatabase,
         DropEmptyLogs,
         FunctionCommand,
         JoinCommand,

@@ -127,6 +127,32 @@ class SharedLogCommandTest {
     assertThat(after(one, sharing("root.next", 1, 2)).databases().logs()).hasSize(2);
   }
 
+  private static ClusterImage byDefault(ClusterImage image, String name, Integer... running) {
+    return after(image, new CreateDefaultDatabase(sharing(name, 0, running)));
+  }
+
+  private static List<Integer> replicaCounts(ClusterImage image, String name) {
+    return image.databases().databases().get(name).regionIds().stream()
+        .map(id -> region(image, id).replicas().size())
+        .toList();
+  }
+
+  @Test
+  void theDefaultIsThreeReplicasIfTheClusterHasThreeDataNodes() {
+    assertThat(replicaCounts(byDefault(cluster(2), "root.a", 1, 2), "root.a")).containsOnly(1);
+    ClusterImage three = made(byDefault(THREE, "root.a", 1, 2, 3));
+    assertThat(replicaCounts(three, "root.a")).containsOnly(3);
+    assertThat(replicaCounts(byDefault(three, "root.b", 1, 3), "root.b")).containsOnly(3);
+  }
+
+  @Test
+  void theFirstDatabaseGetsItsOtherReplicasLaterWhileADataNodeIsDown() {
+    ClusterImage image = byDefault(THREE, "root.a", 1, 3);
+    assertThat(replicaCounts(image, "root.a")).containsOnly(1);
+    assertThat(image.databases().databases().get("root.a").replicationFactor()).isEqualTo(3);
+    assertThat(image.balance().resizing().keySet()).containsExactly("root.a");
+  }
+
   @Test
   void aDatabaseIsMadeWhileAMajorityOfEachLogIsUp() {
     ClusterImage next = after(databases(1, 3), sharing("root.next", 3, 1, 3));
