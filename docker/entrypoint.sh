@@ -125,8 +125,6 @@ megabytes() {
 node_defaults() {
   addresses "$1"
   memory "$1"
-  # Only the environment can turn this off, because a copy of the shipped files has false.
-  export SLUICE_remote_logins_need_tls="${SLUICE_remote_logins_need_tls:-true}"
 }
 
 # Healthy: what it serves takes connections, and its metrics (where they are on) are answered, which takes a living process.

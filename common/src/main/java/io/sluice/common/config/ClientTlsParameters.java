@@ -41,32 +41,22 @@ public final class ClientTlsParameters {
           "thrift_ssl_accept_plain_clients",
           Parameter.flag(),
           "false",
-          "Whether SQL, HTTP and MQTT clients may log in without TLS from any host, despite"
-              + " enable_thrift_ssl, remote_logins_need_tls or an authority for edges.");
+          "Whether SQL, HTTP and MQTT clients may log in without TLS from any host, also with"
+              + " enable_thrift_ssl=true.");
   public static final Parameter<Boolean> PLAIN_SENDERS =
       reloaded(
           "thrift_ssl_accept_plain_senders",
           Parameter.flag(),
           "false",
           "With enable_thrift_ssl=true, whether edges may still connect without TLS.");
-  public static final Parameter<Boolean> REMOTE_LOGINS_NEED_TLS =
-      new Parameter<>(
-          "remote_logins_need_tls",
-          COMMON,
-          Parameter.flag(),
-          "false",
-          Parameter.Reload.AT_RESTART,
-          "Whether a node without an authority for edges accepts passwords from other hosts only"
-              + " over TLS, with a built-in certificate. A node with such an authority always does."
-              + " The container image sets it to true.");
   public static final Parameter<String> PLAIN_LOGIN_NETWORKS =
       reloaded(
           "plain_login_networks",
           Parameter.text("IPv4 or IPv6 segments, gateway or none, separated by commas"),
           "",
-          "The networks that may send passwords without TLS despite remote_logins_need_tls or an"
-              + " authority for edges. gateway stands for the default gateway of this machine, and"
-              + " none for no network. It does not apply with enable_thrift_ssl=true.");
+          "The networks that may send passwords and the metrics token without TLS. gateway stands"
+              + " for the default gateway of this machine, and none for no network. With"
+              + " enable_thrift_ssl=true, it applies only to the metrics.");
   public static final Parameter<String> SYNC_SUBJECTS =
       reloaded(
           "sync_certificate_white_list",
@@ -99,7 +89,6 @@ public final class ClientTlsParameters {
           CLIENT_TLS,
           PLAIN_CLIENTS,
           PLAIN_SENDERS,
-          REMOTE_LOGINS_NEED_TLS,
           PLAIN_LOGIN_NETWORKS,
           SYNC_SUBJECTS,
           SYNC_DENIED_SUBJECTS);

@@ -1,6 +1,5 @@
 package io.sluice.datanode;
 
-import io.sluice.common.config.ClientTlsParameters;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.config.MqttParameters;
 import io.sluice.common.config.Parameters;
@@ -26,7 +25,6 @@ import io.sluice.common.tls.CertificateWatch;
 import io.sluice.datanode.access.CatalogUsers;
 import io.sluice.datanode.access.SendingUsers;
 import io.sluice.datanode.access.Users;
-import io.sluice.datanode.authority.EdgeHosts;
 import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.catalog.SureExpiry;
 import io.sluice.datanode.continuous.StartedRuns;
@@ -78,7 +76,6 @@ import io.sluice.storage.tsfile.write.TsFileSealer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -113,7 +110,6 @@ public final class DataNode implements AutoCloseable {
         new NodeReadings(cluster.nodeId(), node.settings.precision(), node.clock, WallClock.SYSTEM);
     this.collectors = new ConfiguredCollectors(node, cluster, problems);
     node.reconfiguration.onReloadOfFiles(collectors);
-    node.certificates.followAuthority(() -> EdgeHosts.exist(cluster.catalog.catalog()));
   }
 
   /**
@@ -443,9 +439,8 @@ public final class DataNode implements AutoCloseable {
     var own =
         new OwnCluster(
             statements, cluster.configNode, cluster.catalog, cluster.rootPassword, pipes);
-    boolean needsTls = node.settings.get(ClientTlsParameters.REMOTE_LOGINS_NEED_TLS);
     var forClients =
-        new ClientAuthority(own, () -> needsTls && node.certificates.operators().isEmpty());
+        new ClientAuthority(own, node.certificates::needsAuthority);
     forClients.maintain();
     var authority =
         new CloudAuthority(
@@ -453,7 +448,6 @@ public final class DataNode implements AutoCloseable {
             managed,
             node.certificates::operators,
             new HostPort(client.getHost(), client.getPort()),
-            needsTls ? HostNetwork.names() : List.of(),
             WallClock.SYSTEM);
     authority.maintain();
     var oldBoxes = new OldBoxesCheck(node.certificates, cluster.configNode);

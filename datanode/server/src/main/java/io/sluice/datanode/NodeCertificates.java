@@ -21,7 +21,6 @@ import io.sluice.sync.sender.port.TlsContexts;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,7 +48,6 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
   private volatile TlsIdentity identity;
   private volatile PortSecurity port;
   private volatile PlainLogins plainLogins;
-  private volatile BooleanSupplier hasAuthorityForEdges = () -> false;
 
   /** The new identity that was checked and is to be applied next. */
   private TlsIdentity checked;
@@ -113,11 +111,6 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
     identity.listening(); // Done now, since the first connection would do it on an event loop.
   }
 
-  /** Sets how to tell whether the cluster has an authority for edges, before any port opens. */
-  void followAuthority(BooleanSupplier forEdges) {
-    hasAuthorityForEdges = forEdges;
-  }
-
   /** Looks for a renewed certificate regularly, until the lane is shut down. */
   void lookingBy(Lane lane) {
     new CertificateRenewal(this::replaceExpired, WallClock.SYSTEM).lookingBy(lane);
@@ -155,12 +148,17 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
         configured.plainClients(),
         operators.isPresent() ? builtIn : null,
         configured.proxies(),
-        plainLogins.networks(hasAuthorityForEdges.getAsBoolean()));
+        plainLogins.networks());
   }
 
   /** Returns the operator's certificate, if the client port presents one. */
   Optional<TlsIdentity> operators() {
     return Optional.ofNullable(port.identity()).filter(configured -> configured.subject() != null);
+  }
+
+  /** Returns whether other hosts depend on a certificate of the built-in authority for TLS. */
+  synchronized boolean needsAuthority() {
+    return operators().isEmpty() && PlainLogins.isOpen(settings);
   }
 
   private TlsIdentity orManaged(TlsIdentity configured) {

@@ -5,7 +5,7 @@ import io.sluice.common.config.MqttParameters;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
 import io.sluice.common.config.SettingsException;
-import io.sluice.datanode.join.ManagedCertificates;
+import io.sluice.common.net.HostNetwork;
 import io.sluice.sync.receiver.MalformedWhiteListException;
 import io.sluice.sync.receiver.WhiteList;
 import java.io.IOException;
@@ -55,26 +55,27 @@ final class PlainLogins {
   }
 
   /** Returns the other hosts that need no TLS. */
-  WhiteList networks(boolean hasAuthorityForEdges) {
-    return restricts(settings, hasAuthorityForEdges) ? listed : WhiteList.ALL;
+  WhiteList networks() {
+    return restricts(settings) ? listed : WhiteList.ALL;
   }
 
   /** With {@code enable_thrift_ssl}, the parameters that accept plain connections decide. */
-  private static boolean restricts(Settings settings, boolean hasAuthorityForEdges) {
-    return (hasAuthorityForEdges || settings.get(ClientTlsParameters.REMOTE_LOGINS_NEED_TLS))
-        && !settings.get(ClientTlsParameters.CLIENT_TLS)
+  private static boolean restricts(Settings settings) {
+    return !settings.get(ClientTlsParameters.CLIENT_TLS)
         && !settings.get(ClientTlsParameters.PLAIN_CLIENTS);
+  }
+
+  /** Returns whether other hosts can reach a port that takes passwords. */
+  static boolean isOpen(Settings settings) {
+    return !isLoopback(settings.get(Parameters.DN_RPC_ADDRESS))
+        || !settings.get(Parameters.PROXY_PROTOCOL_ADDRESSES).isBlank()
+        || (settings.get(MqttParameters.ENABLED) && !isLoopback(settings.get(MqttParameters.HOST)));
   }
 
   /** Returns the step to take if an upgrade from 0.6.0 could lock out clients without TLS. */
   static List<String> lockouts(Settings settings) {
-    boolean reachable =
-        !isLoopback(settings.get(Parameters.DN_RPC_ADDRESS))
-            || !settings.get(Parameters.PROXY_PROTOCOL_ADDRESSES).isBlank()
-            || (settings.get(MqttParameters.ENABLED)
-                && !isLoopback(settings.get(MqttParameters.HOST)));
     boolean undecided = settings.get(ClientTlsParameters.PLAIN_LOGIN_NETWORKS).isBlank();
-    return reachable && undecided && restricts(settings, ManagedCertificates.isOfCloud(settings))
+    return isOpen(settings) && undecided && restricts(settings)
         ? List.of(
             "Clients and sensors on other hosts will need TLS to log in. In"
                 + " iotdb-common.properties, set plain_login_networks to the networks of those"

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A node with the setting of the container image, and a node that becomes its cloud. */
+/** Two nodes that are open to other hosts. One becomes the cloud of the other. */
 @Tag("security")
 @Timeout(300)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -50,8 +50,8 @@ class SafeLoginsIT {
 
   @BeforeAll
   static void start() throws Exception {
-    edge = begin("edge", true);
-    cloud = begin("cloud", false);
+    edge = begin("edge");
+    cloud = begin("cloud");
     edge.awaitReady();
     cloud.awaitReady();
   }
@@ -61,12 +61,10 @@ class SafeLoginsIT {
     PORTS.close();
   }
 
-  private static LocalNode begin(String name, boolean asInTheImage) throws IOException {
+  private static LocalNode begin(String name) throws IOException {
     List<Integer> ports = PORTS.take(2);
     Map<String, String> settings =
         Map.of(
-            "remote_logins_need_tls",
-            String.valueOf(asInTheImage),
             "proxy_protocol_addresses",
             "127.0.0.1",
             "enable_rest_service",
@@ -84,7 +82,7 @@ class SafeLoginsIT {
 
   @Test
   @Order(1)
-  void theImageHasACertificateFromItsFirstStartAndIsNoCloud() throws Exception {
+  void anOpenNodeHasACertificateFromItsFirstStartAndIsNoCloud() throws Exception {
     Path keys = edge.home().resolve("data/datanode/system/server.p12");
     var certificate =
         (X509Certificate)
@@ -104,7 +102,6 @@ class SafeLoginsIT {
   @Test
   @Order(2)
   void anAuthorityCutsOffAPipeWithoutAUserUntilItsAddressIsListed() throws Exception {
-    assertThat(new OtherHost(cloud).mqtt(false, "root", "root")).isZero();
     int port = cloud.port("dn_rpc_port");
     run(
         edge,
@@ -139,7 +136,7 @@ class SafeLoginsIT {
 
   @Test
   @Order(4)
-  void theImageJoinsAsASmallBoxAndKeepsItsAuthorityAsACloud() throws Exception {
+  void anOpenNodeJoinsAsASmallBoxAndKeepsItsAuthorityAsACloud() throws Exception {
     String token = column(cloud, "CREATE JOIN TOKEN", "Token").get(0);
     edge.maintain("join", "127.0.0.1:" + cloud.port("dn_rpc_port"), token);
     assertThat(edge.home().resolve(SmallBox.MARKER)).exists();

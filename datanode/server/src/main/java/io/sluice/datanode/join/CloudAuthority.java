@@ -2,6 +2,7 @@ package io.sluice.datanode.join;
 
 import io.sluice.common.config.HostPort;
 import io.sluice.common.file.FileTrouble;
+import io.sluice.common.net.HostNetwork;
 import io.sluice.common.rpc.AuthorityInfo;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.JoinCatalog;
@@ -37,7 +38,6 @@ public final class CloudAuthority implements EnrolledBoxes, JoinStatements.Serve
   private final ManagedCertificates managed;
   private final Supplier<Optional<TlsIdentity>> operators;
   private final HostPort address;
-  private final List<String> ownNames;
   private final WallClock clock;
 
   /** Null until the cluster has an authority. */
@@ -56,20 +56,17 @@ public final class CloudAuthority implements EnrolledBoxes, JoinStatements.Serve
    *
    * @param operators the operator's certificate, if the client port presents one
    * @param address its advertised client address
-   * @param ownNames further names and addresses for its certificate
    */
   public CloudAuthority(
       Supplier<Catalog> catalog,
       ManagedCertificates managed,
       Supplier<Optional<TlsIdentity>> operators,
       HostPort address,
-      List<String> ownNames,
       WallClock clock) {
     this.catalog = catalog;
     this.managed = managed;
     this.operators = operators;
     this.address = address;
-    this.ownNames = List.copyOf(ownNames);
     this.clock = clock;
   }
 
@@ -96,7 +93,7 @@ public final class CloudAuthority implements EnrolledBoxes, JoinStatements.Serve
     issuer = Issuer.of(stored);
     Set<String> hosts = new LinkedHashSet<>(stored.getHosts());
     hosts.addAll(List.of(address.host(), "localhost", "127.0.0.1"));
-    hosts.addAll(ownNames);
+    hosts.addAll(HostNetwork.names());
     if (subject.operators().isPresent()) {
       hosts.addAll(Issuer.hostsOf(subject.operators().get()));
     }

@@ -74,7 +74,6 @@ class BoxCertificateTest {
             managed,
             Optional::empty,
             new HostPort("0.0.0.0", 6667),
-            List.of(),
             () -> nowMs);
     cloud.maintain();
   }

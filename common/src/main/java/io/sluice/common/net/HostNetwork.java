@@ -1,4 +1,4 @@
-package io.sluice.datanode;
+package io.sluice.common.net;
 
 import io.netty.util.NetUtil;
 import java.io.IOException;
@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The names and gateways of this machine or container. Finding them needs no name server. */
-final class HostNetwork {
+public final class HostNetwork {
   private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
   private static final Path ROUTES = Path.of("/proc/net/route");
   private static final String ANY = "00000000";
@@ -20,7 +20,7 @@ final class HostNetwork {
   private HostNetwork() {}
 
   /** Returns the addresses and, on Linux, the host name. */
-  static List<String> names() throws IOException {
+  public static List<String> names() throws IOException {
     return Stream.concat(
             lines(HOST_NAME).stream().filter(name -> name.matches("[\\w.-]+")),
             NetworkInterface.networkInterfaces()
@@ -31,7 +31,7 @@ final class HostNetwork {
   }
 
   /** Returns the IPv4 addresses of the default gateways; none on other systems than Linux. */
-  static List<String> gateways() throws IOException {
+  public static List<String> gateways() throws IOException {
     return gateways(lines(ROUTES), ByteOrder.nativeOrder());
   }
 
