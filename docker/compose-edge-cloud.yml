@@ -32,6 +32,8 @@ x-confignode: &confignode
   mem_limit: 256m
 x-metrics: &metrics
   SLUICE_metrics_token_file: /run/secrets/metrics/token
+  # Prometheus scrapes without TLS, because its traffic stays on the internal networks of this machine.
+  SLUICE_plain_login_networks: 172.30.1.90,172.30.2.90
 x-confignode-settings: &confignode-settings
   <<: *metrics
   SLUICE_HEAP: 64m
@@ -45,8 +47,8 @@ x-datanode: &datanode
   mem_limit: 512m
 x-datanode-settings: &datanode-settings
   <<: *metrics
-  # The ports are published only on 127.0.0.1. Their clients arrive from the gateway.
-  SLUICE_plain_login_networks: gateway
+  # The ports are published only on 127.0.0.1. Their clients arrive from the gateway. The other addresses are those of Prometheus.
+  SLUICE_plain_login_networks: gateway,172.30.1.90,172.30.2.90,172.30.3.90
   SLUICE_HEAP: 192m
   SLUICE_DIRECT: 96m
 x-generated: &generated
@@ -252,7 +254,11 @@ services:
     depends_on: *generated
     restart: unless-stopped
     logging: *logging
-    networks: [monitoring, edge, plant, cloud]
+    networks:
+      monitoring: {}
+      edge: {ipv4_address: 172.30.3.90}
+      plant: {ipv4_address: 172.30.1.90}
+      cloud: {ipv4_address: 172.30.2.90}
     ports: ["127.0.0.1:${PROMETHEUS_PORT:-9090}:9090"]
     volumes:
       - ./monitoring/prometheus.yml:/etc/prometheus/prometheus.yml:ro

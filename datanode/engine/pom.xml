@@ -7,7 +7,6 @@
   <description>Sessions, statements, writes and privileges, independent of any client protocol.</description>
   <properties><ut.forks>2</ut.forks><ut.concurrent>true</ut.concurrent></properties>
   <dependencies>
-    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-datanode-query</artifactId></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-datanode-pipe</artifactId></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>

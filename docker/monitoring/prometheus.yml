@@ -1,4 +1,5 @@
 # Scrapes the nodes of docker/compose-edge-cloud.yml on their inner networks.
+# They have its addresses in plain_login_networks. Between machines, use TLS: see docs/operate/prometheus.md.
 global:
   scrape_interval: 15s
   evaluation_interval: 15s

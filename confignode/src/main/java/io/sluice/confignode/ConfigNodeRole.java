@@ -3,6 +3,7 @@ package io.sluice.confignode;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
+import io.sluice.common.config.SettingsException;
 import io.sluice.common.file.FileTrouble;
 import io.sluice.common.metrics.MetricsAccess;
 import io.sluice.common.metrics.MetricsEndpoint;
@@ -14,12 +15,14 @@ import io.sluice.common.node.NodeConfiguration;
 import io.sluice.common.node.NodeFault;
 import io.sluice.common.node.NodeRole;
 import io.sluice.common.node.NodeStartException;
+import io.sluice.common.node.PlainNetworks;
 import io.sluice.common.node.Reconfiguration;
 import io.sluice.common.node.SeenConfigNodes;
 import io.sluice.common.time.WallClock;
 import io.sluice.confignode.ConfigNodeOptions.Tuning;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.senders.SenderLockouts;
+import io.sluice.confignode.thrift.JoinConverter;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,8 +36,10 @@ public final class ConfigNodeRole implements NodeRole {
   }
 
   @Override
-  public void dryRun(Settings settings, PortCheck.Rule ports) throws IOException {
+  public void dryRun(Settings settings, PortCheck.Rule ports)
+      throws IOException, SettingsException {
     checkPorts(settings, ports);
+    var unused = new PlainNetworks(settings);
     NodeFolder.requireCluster(
         settings.folder(Parameters.CN_SYSTEM_DIR), settings.get(Parameters.CLUSTER_NAME));
   }
@@ -69,11 +74,13 @@ public final class ConfigNodeRole implements NodeRole {
     boolean started = false;
     try {
       checkPorts(settings, PortCheck::requireFree);
+      var plainNetworks = new PlainNetworks(settings);
+      reconfiguration.onReload(plainNetworks);
       metrics =
           new MetricsEndpoint(
               settings.get(Parameters.CN_INTERNAL_ADDRESS),
               settings.get(Parameters.CN_METRICS_PORT),
-              MetricsAccess.of(settings));
+              MetricsAccess.of(settings, plainNetworks::allows));
       certificates.countDownIn(metrics.registry());
       var lastStop = new LastStop(settings.belowHome(""));
       lastStop.delete();
@@ -82,10 +89,11 @@ public final class ConfigNodeRole implements NodeRole {
       node.alsoLookAt(knownToDataNodes(settings));
       node.configuredBy(NodeConfiguration.of(reconfiguration));
       node.start();
+      metrics.certifyBy(() -> node.image().users().joins().authority().map(JoinConverter::info));
       metrics.readiness().started(node.group()::unreadiness);
       started = true;
       return new Running(node, metrics, lastStop);
-    } catch (IOException e) {
+    } catch (IOException | SettingsException e) {
       throw new NodeStartException(FileTrouble.textOf(e), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

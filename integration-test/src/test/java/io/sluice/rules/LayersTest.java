@@ -313,7 +313,9 @@ class LayersTest {
                             // Accepts connections for as long as the node runs.
                             InternalServer.class)))
                 // Interrupts the oldest request to make room for a new one.
-                .and(not(simpleName("ExchangeThreads"))))
+                .and(not(simpleName("ExchangeThreads")))
+                // Accepts connections, like InternalServer.
+                .and(not(simpleName("MetricsServer"))))
         .should()
         .callConstructorWhere(target(owner(assignableTo(Thread.class))))
         .orShould()

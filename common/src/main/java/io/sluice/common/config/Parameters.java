@@ -169,8 +169,8 @@ public final class Parameters {
           Parameter.text("a file"),
           "",
           AT_RESTART,
-          "A file with the bearer token that other hosts must send to read /metrics. If empty,"
-              + " only this machine can read the metrics.");
+          "A file with the bearer token that other hosts must send over TLS to read /metrics."
+              + " If empty, only this machine can read the metrics.");
   public static final Parameter<Long> MEMTABLE_BYTES =
       listed(
           "memtable_size_threshold",

@@ -7,7 +7,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * Runs each HTTP exchange on a separate thread. The JDK's HTTP server reads and writes with
+ * Runs each HTTP exchange on a separate thread. An exchange reads and writes with
  * blocking calls, so a stalled client occupies a thread. When all threads are occupied, the oldest
  * exchange is interrupted, which closes its connection; a new request therefore never waits.
  * Thread-safe.
@@ -29,5 +29,9 @@ final class ExchangeThreads implements Executor {
     Thread thread = factory.newThread(exchange);
     thread.start();
     threads.add(thread);
+  }
+
+  synchronized void interruptAll() {
+    threads.forEach(Thread::interrupt);
   }
 }

@@ -13,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides who may read the metrics, whose labels name databases, pipes and edges: this machine, and
- * whoever has the token in {@code metrics_token_file}. Immutable.
+ * whoever sends the token in {@code metrics_token_file} over TLS (ADR 122). Immutable.
  */
 public final class MetricsAccess {
   private static final Logger LOG = LoggerFactory.getLogger(MetricsAccess.class);
@@ -30,28 +32,48 @@ public final class MetricsAccess {
   private static final Pattern TOKEN = Pattern.compile("[!-~]{" + TOKEN_CHARS_MIN + ",}");
   private static final Pattern BEARER = Pattern.compile("(?i)\\s*+Bearer\\s++(\\S++)\\s*+");
 
+  /** A reverse proxy names its client in one of these headers. */
+  private static final List<String> FORWARDED =
+      List.of("forwarded", "x-forwarded-for", "x-real-ip");
+
+  private static final String NEEDS_TOKEN =
+      "Other hosts and the clients of a proxy need a token to read the metrics. Set"
+          + " metrics_token_file at this node, and send the file's content in the header"
+          + " Authorization: Bearer TOKEN.\n";
+  private static final String NEEDS_TLS =
+      "This node serves its metrics to other hosts only over TLS. Use https and trust the"
+          + " authority.pem of a DataNode, or add %s to plain_login_networks.\n";
+
   private final Predicate<InetAddress> isLocal;
+  private final Predicate<InetAddress> needsNoTls;
 
   /** Null if only this machine has access. */
   private final byte[] token;
 
-  private MetricsAccess(Predicate<InetAddress> isLocal, byte[] token) {
+  private MetricsAccess(
+      Predicate<InetAddress> isLocal, Predicate<InetAddress> needsNoTls, byte[] token) {
     this.isLocal = isLocal;
+    this.needsNoTls = needsNoTls;
     this.token = token;
   }
 
   /**
    * Reads the token, if the settings name a file.
    *
+   * @param needsNoTls whether another host may send the token without TLS
    * @throws IOException if the file exists, and cannot be read or has no usable token
    */
-  public static MetricsAccess of(Settings settings) throws IOException {
-    return of(settings, LocalAddresses::contains);
+  public static MetricsAccess of(Settings settings, Predicate<InetAddress> needsNoTls)
+      throws IOException {
+    return of(settings, needsNoTls, LocalAddresses::contains);
   }
 
-  static MetricsAccess of(Settings settings, Predicate<InetAddress> isLocal) throws IOException {
+  static MetricsAccess of(
+      Settings settings, Predicate<InetAddress> needsNoTls, Predicate<InetAddress> isLocal)
+      throws IOException {
     String file = settings.get(Parameters.METRICS_TOKEN_FILE);
-    return new MetricsAccess(isLocal, file.isEmpty() ? null : read(settings.belowHome(file)));
+    return new MetricsAccess(
+        isLocal, needsNoTls, file.isEmpty() ? null : read(settings.belowHome(file)));
   }
 
   private static byte[] read(Path file) throws IOException {
@@ -76,19 +98,26 @@ public final class MetricsAccess {
     return text.getBytes(ISO_8859_1);
   }
 
-  /**
-   * Returns whether a request may read the metrics.
-   *
-   * @param authorization its header, or null
-   */
-  boolean admits(InetAddress client, String authorization) {
-    if (token != null && authorization != null) {
-      Matcher bearer = BEARER.matcher(authorization);
-      // The time of this comparison depends only on the length of its first argument.
-      if (bearer.matches() && MessageDigest.isEqual(bearer.group(1).getBytes(ISO_8859_1), token)) {
-        return true;
-      }
+  /** Returns the answer to a request that must not read the metrics. */
+  Optional<MetricsResponse> refusal(MetricsRequest request) {
+    InetAddress client = request.client();
+    boolean local = isLocal.test(client);
+    if (local && FORWARDED.stream().noneMatch(request.headers()::containsKey)) {
+      return Optional.empty();
+    } else if (token != null && !(local || request.encrypted() || needsNoTls.test(client))) {
+      // Comes before the token is checked, so the answer does not tell whether it is right.
+      return Optional.of(new MetricsResponse(403, NEEDS_TLS.formatted(client.getHostAddress())));
     }
-    return isLocal.test(client);
+    return hasToken(request)
+        ? Optional.empty()
+        : Optional.of(new MetricsResponse(MetricsResponse.UNAUTHORIZED, NEEDS_TOKEN));
+  }
+
+  private boolean hasToken(MetricsRequest request) {
+    Matcher bearer = BEARER.matcher(request.headers().getOrDefault("authorization", ""));
+    // The time of this comparison depends only on the length of its first argument.
+    return token != null
+        && bearer.matches()
+        && MessageDigest.isEqual(bearer.group(1).getBytes(ISO_8859_1), token);
   }
 }

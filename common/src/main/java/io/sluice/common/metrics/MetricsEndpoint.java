@@ -1,7 +1,5 @@
 package io.sluice.common.metrics;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -9,34 +7,31 @@ import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.sluice.common.rpc.AuthorityInfo;
 import io.sluice.common.thread.Lane;
+import io.sluice.common.time.WallClock;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.function.Supplier;
 
 /**
- * A node's meters, served to Prometheus at {@code http://host:port/metrics}, and its readiness at
+ * A node's meters, served to Prometheus at {@code /metrics}, and its readiness at
  * {@code /ready}. Thread-safe.
  */
 public final class MetricsEndpoint implements AutoCloseable {
-  private static final int BACKLOG = 16;
   private static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
-  private static final String PLAIN_TEXT = "text/plain; charset=utf-8";
-  private static final String REFUSAL =
-      "Other hosts need a token to read the metrics. Set metrics_token_file at this node, and send"
-          + " the file's content in the header Authorization: Bearer TOKEN.\n";
 
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final List<Runnable> refreshes = new CopyOnWriteArrayList<>();
   private final JvmGcMetrics gc = new JvmGcMetrics();
   private final Readiness readiness = new Readiness();
-  private final HttpServer server;
+  private final MetricsCertificate certificate;
+  private final MetricsServer server;
   private final Lane scrapes = Lane.serial("metrics");
 
   /**
@@ -48,54 +43,27 @@ public final class MetricsEndpoint implements AutoCloseable {
     new JvmThreadMetrics().bindTo(registry);
     new ProcessorMetrics().bindTo(registry);
     gc.bindTo(registry);
-    if (port == 0) {
-      server = null;
-
-      return;
-    }
-    try {
-      server = HttpServer.create(new InetSocketAddress(InetAddress.getByName(host), port), BACKLOG);
-    } catch (IOException e) {
-      throw new IOException(
-          "cannot serve metrics on " + host + ":" + port + ": " + e.getMessage(), e);
-    }
-
-    server.setExecutor(new ExchangeThreads());
-    server.createContext("/metrics", exchange -> serveMetrics(exchange, access));
-    server.createContext(
-        "/ready",
-        exchange -> {
-          Readiness.Answer answer = readiness.answer();
-          send(
-              exchange,
-              answer.status(),
-              PLAIN_TEXT,
-              answer.text().getBytes(StandardCharsets.UTF_8));
-        });
-    server.start();
+    certificate = new MetricsCertificate(host, WallClock.SYSTEM);
+    server =
+        port == 0
+            ? null
+            : new MetricsServer(host, port, certificate, request -> answer(request, access));
   }
 
-  private void serveMetrics(HttpExchange exchange, MetricsAccess access) throws IOException {
-    if (access.admits(
-        exchange.getRemoteAddress().getAddress(),
-        exchange.getRequestHeaders().getFirst("Authorization"))) {
-      send(exchange, 200, CONTENT_TYPE, scrape());
-    } else {
-      exchange.getResponseHeaders().set("WWW-Authenticate", "Bearer");
-      send(exchange, 401, PLAIN_TEXT, REFUSAL.getBytes(StandardCharsets.UTF_8));
-    }
+  /** Offers TLS from now on, whenever the cluster has an authority. */
+  public void certifyBy(Supplier<Optional<AuthorityInfo>> authority) {
+    certificate.issueBy(authority);
   }
 
-  private static void send(HttpExchange exchange, int status, String type, byte[] page)
-      throws IOException {
-    try (exchange) {
-      boolean head = exchange.getRequestMethod().equals("HEAD");
-      exchange.getResponseHeaders().set("Content-Type", type);
-      exchange.sendResponseHeaders(status, head ? -1 : page.length);
-      if (!head) {
-        exchange.getResponseBody().write(page);
-      }
+  private MetricsResponse answer(MetricsRequest request, MetricsAccess access) throws IOException {
+    if (request.target().startsWith("/ready")) {
+      Readiness.Answer answer = readiness.answer();
+      return new MetricsResponse(answer.status(), answer.text());
+    } else if (!request.target().startsWith("/metrics")) {
+      return new MetricsResponse(404, "This port serves /metrics and /ready.\n");
     }
+    Optional<MetricsResponse> refusal = access.refusal(request);
+    return refusal.isPresent() ? refusal.get() : new MetricsResponse(200, CONTENT_TYPE, scrape());
   }
 
   public Readiness readiness() {
@@ -103,7 +71,7 @@ public final class MetricsEndpoint implements AutoCloseable {
   }
 
   /** Reads the meters on a thread that is not interrupted when an exchange is aborted. */
-  private byte[] scrape() throws IOException {
+  private String scrape() throws IOException {
     Future<String> page =
         scrapes.submit(
             () -> {
@@ -111,7 +79,7 @@ public final class MetricsEndpoint implements AutoCloseable {
               return registry.scrape();
             });
     try {
-      return page.get().getBytes(StandardCharsets.UTF_8);
+      return page.get();
     } catch (InterruptedException e) {
       page.cancel(false);
       Thread.currentThread().interrupt();
@@ -138,7 +106,7 @@ public final class MetricsEndpoint implements AutoCloseable {
   @Override
   public void close() {
     if (server != null) {
-      server.stop(0);
+      server.close();
       scrapes.shutdownNow();
     }
     gc.close();

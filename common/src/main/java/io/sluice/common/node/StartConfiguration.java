@@ -39,7 +39,7 @@ final class StartConfiguration {
     for (String role : roles) {
       NodeRole.named(role).check(reconfiguration.running());
     }
-    MetricsAccess.of(reconfiguration.running());
+    MetricsAccess.of(reconfiguration.running(), host -> false);
     return reconfiguration;
   }
 }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,7 +35,7 @@ class MetricsEndpointTest {
         new MetricsEndpoint(
             InetAddress.getLoopbackAddress().getHostAddress(),
             port,
-            MetricsAccess.of(Settings.read(home, home, Map.of())));
+            MetricsAccess.of(Settings.read(home, home, Map.of()), _ -> false));
   }
 
   @AfterEach
@@ -55,6 +56,19 @@ class MetricsEndpointTest {
 
   private String scrape() throws IOException {
     return new String(send(REQUEST).getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+  }
+
+  @Test
+  void aMalformedOrOverlongRequestEndsOnlyItsConnection() throws IOException {
+    String overlong = "GET /metrics HTTP/1.0\r\nX: ";
+    overlong += "x".repeat(MetricsRequest.BYTES_MAX - overlong.length());
+    for (String request : List.of("nonsense\r\n\r\n", overlong)) {
+      assertThat(send(request).getInputStream().readAllBytes()).isEmpty();
+    }
+    assertThat(send("HEAD /metrics HTTP/1.1\r\n\r\n").getInputStream())
+        .asString(StandardCharsets.UTF_8)
+        .startsWith("HTTP/1.1 200")
+        .endsWith("\r\n\r\n");
   }
 
   @ParameterizedTest

@@ -30,14 +30,14 @@ public final class JoinConverter {
             box ->
                 catalog.putToBoxes(
                     box.key(), new EnrolledBox(box.name(), box.clusterId().toString())));
-    joins
-        .authority()
-        .map(
-            own ->
-                new AuthorityInfo(
-                    ByteBuffer.wrap(own.privateKey().toArray()), own.certificate(), own.hosts()))
-        .ifPresent(catalog::setAuthority);
+    joins.authority().map(JoinConverter::info).ifPresent(catalog::setAuthority);
     return catalog;
+  }
+
+  /** Converts the authority of the cluster, with its private key. */
+  public static AuthorityInfo info(Authority own) {
+    return new AuthorityInfo(
+        ByteBuffer.wrap(own.privateKey().toArray()), own.certificate(), own.hosts());
   }
 
   /** Converts an authority that a DataNode proposes. */

@@ -16,6 +16,7 @@ import io.sluice.common.node.Reconfiguration;
 import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.rpc.DataNodeService;
 import io.sluice.common.rpc.Endpoint;
+import io.sluice.common.rpc.JoinCatalog;
 import io.sluice.common.rpc.MetadataVersions;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.frame.Opening;
@@ -110,6 +111,10 @@ public final class DataNode implements AutoCloseable {
         new NodeReadings(cluster.nodeId(), node.settings.precision(), node.clock, WallClock.SYSTEM);
     this.collectors = new ConfiguredCollectors(node, cluster, problems);
     node.reconfiguration.onReloadOfFiles(collectors);
+    node.metrics.certifyBy(
+        () ->
+            Optional.ofNullable(cluster.catalog.catalog().getJoins())
+                .map(JoinCatalog::getAuthority));
   }
 
   /**

@@ -7,6 +7,9 @@ import io.sluice.common.config.Parameters;
 import io.sluice.common.config.RestParameters;
 import io.sluice.common.config.Settings;
 import io.sluice.common.config.SettingsException;
+import io.sluice.common.net.MalformedWhiteListException;
+import io.sluice.common.net.WhiteList;
+import io.sluice.common.node.PlainNetworks;
 import io.sluice.common.node.Reconfiguration;
 import io.sluice.common.thread.Lane;
 import io.sluice.common.time.WallClock;
@@ -15,8 +18,6 @@ import io.sluice.common.tls.StoreFile;
 import io.sluice.common.tls.TlsIdentity;
 import io.sluice.datanode.join.ManagedCertificates;
 import io.sluice.datanode.rpc.PortSecurity;
-import io.sluice.sync.receiver.MalformedWhiteListException;
-import io.sluice.sync.receiver.WhiteList;
 import io.sluice.sync.sender.port.TlsContexts;
 import java.time.Instant;
 import java.util.Map;
@@ -44,15 +45,13 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
   private final boolean https;
 
   private final ManagedCertificates managed;
-  private Settings settings;
+  private final PlainNetworks plainNetworks;
+  private volatile Settings settings;
   private volatile TlsIdentity identity;
   private volatile PortSecurity port;
-  private volatile PlainLogins plainLogins;
 
   /** The new identity that was checked and is to be applied next. */
   private TlsIdentity checked;
-
-  private PlainLogins checkedLogins;
 
   private NodeCertificates(Settings settings, TlsIdentity identity) throws SettingsException {
     this.managed = new ManagedCertificates(settings);
@@ -61,7 +60,7 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
     this.settings = settings;
     this.identity = identity;
     this.port = port(settings, identity);
-    this.plainLogins = new PlainLogins(settings);
+    this.plainNetworks = new PlainNetworks(settings);
   }
 
   /**
@@ -127,6 +126,10 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
     return identity;
   }
 
+  PlainNetworks plainNetworks() {
+    return plainNetworks;
+  }
+
   ManagedCertificates managed() {
     return managed;
   }
@@ -148,7 +151,7 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
         configured.plainClients(),
         operators.isPresent() ? builtIn : null,
         configured.proxies(),
-        plainLogins.networks());
+        PlainLogins.restricts(settings) ? plainNetworks.listed() : WhiteList.ALL);
   }
 
   /** Returns the operator's certificate, if the client port presents one. */
@@ -157,8 +160,9 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
   }
 
   /** Returns whether other hosts depend on a certificate of the built-in authority for TLS. */
-  synchronized boolean needsAuthority() {
-    return operators().isEmpty() && PlainLogins.isOpen(settings);
+  boolean needsAuthority() {
+    return (operators().isEmpty() && PlainLogins.isOpen(settings))
+        || !settings.get(Parameters.METRICS_TOKEN_FILE).isEmpty();
   }
 
   private TlsIdentity orManaged(TlsIdentity configured) {
@@ -201,16 +205,15 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
   @Override
   public synchronized void reload(Settings fresh, boolean dryRun)
       throws Reconfiguration.SettingsRefusedException {
+    plainNetworks.reload(fresh, dryRun);
     try {
       if (dryRun) {
         checked = identity.renewed(keys(fresh), trust(fresh));
         port(fresh, checked);
         prepareHttps(checked);
-        checkedLogins = new PlainLogins(fresh);
       } else {
         port = port(fresh, checked);
         identity = checked;
-        plainLogins = checkedLogins;
         settings = fresh;
         bySinksTrust.clear();
       }

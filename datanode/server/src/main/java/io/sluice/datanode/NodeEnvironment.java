@@ -66,7 +66,7 @@ final class NodeEnvironment {
             new MetricsEndpoint(
                 settings.get(Parameters.DN_INTERNAL_ADDRESS),
                 settings.get(Parameters.DN_METRICS_PORT),
-                MetricsAccess.of(settings)));
+                MetricsAccess.of(settings, certificates.plainNetworks()::allows)));
     clusterCertificates.countDownIn(metrics.registry());
     checks = resources.addLane("node-checks");
   }

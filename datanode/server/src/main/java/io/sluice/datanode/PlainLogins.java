@@ -4,63 +4,16 @@ import io.sluice.common.config.ClientTlsParameters;
 import io.sluice.common.config.MqttParameters;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
-import io.sluice.common.config.SettingsException;
-import io.sluice.common.net.HostNetwork;
-import io.sluice.sync.receiver.MalformedWhiteListException;
-import io.sluice.sync.receiver.WhiteList;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.util.ArrayList;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Derives from the settings which other hosts may send passwords without TLS (ADR 122). */
+/** Derives from the settings whether the passwords of other hosts need TLS (ADR 122). */
 final class PlainLogins {
-  private static final Logger LOG = LoggerFactory.getLogger(PlainLogins.class);
-  private static final String KEY = ClientTlsParameters.PLAIN_LOGIN_NETWORKS.key();
-
-  private final Settings settings;
-  private final WhiteList listed;
-
-  /**
-   * @throws SettingsException naming the invalid entry of {@code plain_login_networks}
-   */
-  PlainLogins(Settings settings) throws SettingsException {
-    this.settings = settings;
-    try {
-      this.listed = WhiteList.parse(String.join(",", entries(settings)));
-    } catch (MalformedWhiteListException e) {
-      throw new SettingsException(e.messageFor(KEY), e);
-    } catch (IOException e) {
-      throw new SettingsException(KEY + ": cannot find the gateway: " + e.getMessage(), e);
-    }
-  }
-
-  private static List<String> entries(Settings settings) throws IOException {
-    List<String> entries = new ArrayList<>();
-    for (String entry : settings.get(ClientTlsParameters.PLAIN_LOGIN_NETWORKS).split(",", -1)) {
-      if (entry.strip().equals("gateway")) {
-        List<String> gateways = HostNetwork.gateways();
-        if (gateways.isEmpty()) {
-          LOG.warn("{} names the gateway, but this machine has no default route", KEY);
-        }
-        entries.addAll(gateways);
-      } else if (!entry.strip().equals("none")) {
-        entries.add(entry);
-      }
-    }
-    return entries;
-  }
-
-  /** Returns the other hosts that need no TLS. */
-  WhiteList networks() {
-    return restricts(settings) ? listed : WhiteList.ALL;
-  }
+  private PlainLogins() {}
 
   /** With {@code enable_thrift_ssl}, the parameters that accept plain connections decide. */
-  private static boolean restricts(Settings settings) {
+  static boolean restricts(Settings settings) {
     return !settings.get(ClientTlsParameters.CLIENT_TLS)
         && !settings.get(ClientTlsParameters.PLAIN_CLIENTS);
   }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.common.config.Settings;
 import io.sluice.datanode.rpc.PortSecurity;
-import io.sluice.sync.receiver.WhiteList;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.nio.file.Files;
@@ -25,8 +24,7 @@ class PlainLoginsTest {
   }
 
   private PortSecurity port(String lines) throws Exception {
-    WhiteList networks = new PlainLogins(settings(lines)).networks();
-    return new PortSecurity(null, true, null, WhiteList.EMPTY, networks);
+    return NodeCertificates.open(settings(lines)).port();
   }
 
   @ParameterizedTest
@@ -63,6 +61,7 @@ class PlainLoginsTest {
     "'', false",
     "enable_mqtt_service=true, false",
     "dn_rpc_address=0.0.0.0, true",
+    "metrics_token_file=token, true",
     "enable_mqtt_service=true mqtt_host=0.0.0.0, true",
     "proxy_protocol_addresses=127.0.0.1, true"
   })

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.common.authority.Issuer;
 import io.sluice.common.config.SmallBox;
-import io.sluice.datanode.authority.Issuer;
 import io.sluice.datanode.authority.Token;
 import io.sluice.it.Sql;
 import io.sluice.it.TestClusters;

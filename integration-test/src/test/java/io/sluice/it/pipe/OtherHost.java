@@ -3,11 +3,11 @@ package io.sluice.it.pipe;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.sluice.common.authority.Pem;
 import io.sluice.common.net.TcpForwarder;
 import io.sluice.common.tls.StoreFile;
 import io.sluice.common.tls.TestAuthority;
 import io.sluice.common.tls.TlsIdentity;
-import io.sluice.datanode.authority.Pem;
 import io.sluice.it.Sql;
 import io.sluice.tools.local.LocalNode;
 import java.io.ByteArrayOutputStream;

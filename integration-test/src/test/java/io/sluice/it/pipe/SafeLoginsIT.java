@@ -6,9 +6,9 @@ import static io.sluice.it.pipe.NodeStatements.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.common.authority.Issuer;
 import io.sluice.common.config.SmallBox;
 import io.sluice.common.net.FreePorts;
-import io.sluice.datanode.authority.Issuer;
 import io.sluice.it.TestClusters;
 import io.sluice.tools.local.LocalNode;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package io.sluice.sync.receiver;
 
+import io.sluice.common.net.WhiteList;
 import io.sluice.common.sync.BoxName;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Refusal;

@@ -3,6 +3,7 @@ package io.sluice.sync.receiver;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.common.net.WhiteList;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.sync.receiver.config.SyncReceiverOptions;
 import io.sluice.sync.sender.SyncSender;

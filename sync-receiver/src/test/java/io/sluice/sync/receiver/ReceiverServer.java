@@ -10,6 +10,8 @@ import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import io.sluice.common.net.MalformedWhiteListException;
+import io.sluice.common.net.WhiteList;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.tls.TlsIdentity;
 import io.sluice.sync.receiver.config.SyncReceiverOptions;

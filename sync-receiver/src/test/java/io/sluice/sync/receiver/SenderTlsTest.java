@@ -4,6 +4,7 @@ import static io.sluice.common.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.config.SettingsException;
+import io.sluice.common.net.WhiteList;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.SourceCheckpoint;

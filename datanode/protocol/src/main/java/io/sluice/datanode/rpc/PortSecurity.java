@@ -1,8 +1,8 @@
 package io.sluice.datanode.rpc;
 
 import io.sluice.common.net.LocalAddresses;
+import io.sluice.common.net.WhiteList;
 import io.sluice.common.tls.TlsIdentity;
-import io.sluice.sync.receiver.WhiteList;
 import java.net.InetAddress;
 import java.util.Optional;
 

@@ -11,7 +11,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.handler.codec.LineBasedFrameDecoder;
-import io.sluice.sync.receiver.WhiteList;
+import io.sluice.common.net.WhiteList;
 import java.net.Socket;
 import java.util.HexFormat;
 import java.util.concurrent.TimeUnit;

@@ -1,5 +1,7 @@
 package io.sluice.datanode.join;
 
+import io.sluice.common.authority.Issuer;
+import io.sluice.common.authority.Pem;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.file.FileTrouble;
 import io.sluice.common.net.HostNetwork;
@@ -11,8 +13,6 @@ import io.sluice.common.time.WallClock;
 import io.sluice.common.tls.PeerCertificate;
 import io.sluice.common.tls.TlsIdentity;
 import io.sluice.datanode.authority.EdgeHosts;
-import io.sluice.datanode.authority.Issuer;
-import io.sluice.datanode.authority.Pem;
 import io.sluice.datanode.authority.Token;
 import io.sluice.datanode.statement.sender.JoinStatements;
 import io.sluice.sync.receiver.port.EnrolledBoxes;

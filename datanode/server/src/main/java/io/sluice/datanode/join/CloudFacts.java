@@ -1,8 +1,8 @@
 package io.sluice.datanode.join;
 
+import io.sluice.common.authority.Pem;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.time.TimePrecision;
-import io.sluice.datanode.authority.Pem;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.util.List;

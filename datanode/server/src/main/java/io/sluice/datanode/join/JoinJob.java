@@ -1,5 +1,6 @@
 package io.sluice.datanode.join;
 
+import io.sluice.common.authority.Pem;
 import io.sluice.common.path.PatternList;
 import io.sluice.common.pipe.PipeScopeConverter;
 import io.sluice.common.rpc.PipeInfo;
@@ -8,7 +9,6 @@ import io.sluice.common.sync.BoxName;
 import io.sluice.common.sync.LinkPolicy;
 import io.sluice.common.thread.Backoff;
 import io.sluice.common.time.MonotonicClock;
-import io.sluice.datanode.authority.Pem;
 import io.sluice.datanode.join.RequestFile.State;
 import io.sluice.datanode.join.RequestWorker.Report;
 import io.sluice.datanode.pipe.PipeConverter;

@@ -2,14 +2,14 @@ package io.sluice.datanode.join;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.sluice.common.authority.Issuer;
+import io.sluice.common.authority.Pem;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.rpc.PipeSinkInfo;
 import io.sluice.common.sync.BoxName;
 import io.sluice.common.tls.TlsIdentity;
-import io.sluice.datanode.authority.Issuer;
-import io.sluice.datanode.authority.Pem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

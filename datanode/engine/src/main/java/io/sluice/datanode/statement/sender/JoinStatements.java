@@ -1,6 +1,8 @@
 package io.sluice.datanode.statement.sender;
 
 import io.netty.util.NetUtil;
+import io.sluice.common.authority.Issuer;
+import io.sluice.common.authority.Pem;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.file.FileTrouble;
@@ -12,8 +14,6 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.time.ShownTime;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.authority.EdgeHosts;
-import io.sluice.datanode.authority.Issuer;
-import io.sluice.datanode.authority.Pem;
 import io.sluice.datanode.authority.Token;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;

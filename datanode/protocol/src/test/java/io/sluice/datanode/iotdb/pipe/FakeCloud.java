@@ -1,16 +1,16 @@
 package io.sluice.datanode.iotdb.pipe;
 
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.sluice.common.net.MalformedWhiteListException;
+import io.sluice.common.net.WhiteList;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.access.Credentials;
 import io.sluice.datanode.iotdb.IotdbSender;
 import io.sluice.datanode.iotdb.RequestMemory;
 import io.sluice.datanode.session.Sessions;
 import io.sluice.datanode.statement.FakeCluster;
-import io.sluice.sync.receiver.MalformedWhiteListException;
 import io.sluice.sync.receiver.SenderRules;
 import io.sluice.sync.receiver.SyncReceiver;
-import io.sluice.sync.receiver.WhiteList;
 import io.sluice.sync.receiver.config.SyncReceiverOptions;
 import io.sluice.sync.receiver.port.SenderUsers;
 import java.io.IOException;

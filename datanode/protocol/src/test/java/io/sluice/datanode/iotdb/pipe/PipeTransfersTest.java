@@ -8,11 +8,11 @@ import static io.sluice.datanode.iotdb.pipe.Requests.seal;
 import static io.sluice.datanode.iotdb.pipe.Requests.tablet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.net.WhiteList;
 import io.sluice.common.rpc.SenderContact;
 import io.sluice.datanode.iotdb.pipe.FakeCloud.Connection;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.sync.receiver.SenderRules;
-import io.sluice.sync.receiver.WhiteList;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

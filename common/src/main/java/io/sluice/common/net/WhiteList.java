@@ -1,4 +1,4 @@
-package io.sluice.sync.receiver;
+package io.sluice.common.net;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;

@@ -1,4 +1,4 @@
-package io.sluice.datanode.authority;
+package io.sluice.common.authority;
 
 import io.netty.util.NetUtil;
 import io.sluice.common.rpc.AuthorityInfo;
@@ -89,13 +89,13 @@ public record Issuer(PrivateKey key, X509Certificate certificate) {
     }
   }
 
-  /** Certifies a DataNode for the given names and addresses. */
+  /** Certifies a node for the given names and addresses. */
   public X509Certificate server(PublicKey owner, Collection<String> hosts, Instant now)
       throws IOException {
     GeneralName[] names = hosts.stream().map(Issuer::nameOf).toArray(GeneralName[]::new);
     X509v3CertificateBuilder builder =
         leaf(
-                "CN=Sluice DataNode",
+                "CN=Sluice node",
                 owner,
                 Instant.EPOCH,
                 now.plus(SERVER_VALIDITY),

@@ -1,4 +1,4 @@
-package io.sluice.sync.receiver;
+package io.sluice.common.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

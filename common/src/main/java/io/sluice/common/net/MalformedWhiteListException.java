@@ -1,4 +1,4 @@
-package io.sluice.sync.receiver;
+package io.sluice.common.net;
 
 /** An entry of a white list that is no address or network; the operator must repair it. */
 public final class MalformedWhiteListException extends Exception {

@@ -1,4 +1,4 @@
-package io.sluice.datanode.authority;
+package io.sluice.common.authority;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
