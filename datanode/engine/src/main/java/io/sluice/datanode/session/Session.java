@@ -72,6 +72,7 @@ public final class Session implements AutoCloseable {
   private final SessionWriter writer;
   private final SessionSchema schema;
   private ZoneId zone;
+  private boolean passwordSent = true;
   private boolean closed;
 
   /** Grants the parts of a session access to data. */
@@ -134,6 +135,14 @@ public final class Session implements AutoCloseable {
   /** Changes the time zone for the following statements. */
   public void setZone(ZoneId zone) {
     this.zone = zone;
+  }
+
+  /**
+   * Notes that the client has sent the token of an earlier login, and not its password. The session
+   * can then change no password.
+   */
+  public void markResumed() {
+    passwordSent = false;
   }
 
   /**
@@ -209,7 +218,8 @@ public final class Session implements AutoCloseable {
         zone,
         this::setZone,
         cause -> rejections.record("LOAD", 1, WriteOutcome.refused(cause)),
-        audit);
+        audit,
+        passwordSent);
   }
 
   private StatementResult plan(String sql, StatementContext context) throws StatusException {

@@ -12,22 +12,30 @@ import java.util.function.Consumer;
  * @param zone in which the session reads dates without a zone and is shown times
  * @param zoneChanges told when a batch sets the session's zone
  * @param lateFailures told when a write fails after its statement has returned
+ * @param passwordSent false if the client has sent only the token of an earlier login
  */
 public record StatementContext(
     Account account,
     ZoneId zone,
     Consumer<ZoneId> zoneChanges,
     Consumer<StatusException> lateFailures,
-    AuditLog audit) {
+    AuditLog audit,
+    boolean passwordSent) {
   /** Creates the context of a statement that has no session. */
   public StatementContext(String user, ZoneId zone) {
-    this(Account.named(user), zone, changed -> {}, failure -> {}, new AuditLog(user, "this node"));
+    this(
+        Account.named(user),
+        zone,
+        changed -> {},
+        failure -> {},
+        new AuditLog(user, "this node"),
+        true);
   }
 
   /** Changes the session's zone, and returns the context for the following statements. */
   StatementContext changeZone(ZoneId next) {
     zoneChanges.accept(next);
-    return new StatementContext(account, next, zoneChanges, lateFailures, audit);
+    return new StatementContext(account, next, zoneChanges, lateFailures, audit, passwordSent);
   }
 
   /** Returns the name of the session's user. */

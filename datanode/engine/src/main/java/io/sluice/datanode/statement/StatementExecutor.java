@@ -309,6 +309,12 @@ public final class StatementExecutor {
 
   private StatementResult dispatch(String sql, Statement statement, StatementContext context)
       throws StatusException {
+    if (statement instanceof UserStatement.SetPassword && !context.passwordSent()) {
+      throw new StatusException(
+          StatusCode.NO_PERMISSION,
+          "Cannot change a password with the token of a console login. Send the request with your"
+              + " current password, and without the header X-CSRF-Token.");
+    }
     if (statement instanceof UserStatement.SetPassword
         || statement instanceof ContinuousQueryStatement.Create) {
       // The ConfigNode knows their user by name only, and another node may just have recreated it.

@@ -61,7 +61,9 @@ public final class CookieLogins implements Authenticator {
     }
     Credentials login = logins.find(token, cookieValue(head)).orElseThrow(CookieLogins::ended);
     try {
-      return sessions.logIn(login.user(), login.password(), head.address(), head.zone());
+      Session session = sessions.logIn(login.user(), login.password(), head.address(), head.zone());
+      session.markResumed();
+      return session;
     } catch (StatusException e) {
       if (e.code() != StatusCode.WRONG_PASSWORD || e.getCause() instanceof LoginDelayedException) {
         throw e;

@@ -98,6 +98,24 @@ class CookieLoginsTest extends HttpFixture {
   }
 
   @Test
+  void aLoginChangesNoPasswordWithoutTheCurrentOne() throws Exception {
+    nonQuery("create user ann 'first:password'");
+    String ann = basic("ann", "first:password");
+    byte[] change = sql("/* hidden */ alter user ann set password 'second-password'");
+
+    for (Login login : new Login[] {logIn(ann), logIn(ROOT)}) {
+      HttpResponse<String> answer =
+          send("POST", "/rest/v2/nonQuery", change, TOKEN, login.token(), "Cookie", login.cookie());
+      assertThat(answer.body()).contains("803", "current password");
+      assertThat(status(login)).isEqualTo(200);
+    }
+    assertThat(status("Authorization", ann)).isEqualTo(200);
+
+    send("POST", "/rest/v2/nonQuery", change, "Authorization", ann);
+    assertThat(status("Authorization", basic("ann", "second-password"))).isEqualTo(200);
+  }
+
+  @Test
   void anIdleLoginExpires() throws Exception {
     Login used = logIn(ROOT);
     Login idle = logIn(ROOT);
