@@ -47,9 +47,11 @@ public final class ConfigNodeRole implements NodeRole {
   @Override
   public List<String> lockouts(Settings settings) throws IOException {
     ClusterImage image = NodeFolder.metadataIn(settings.folder(Parameters.CN_SYSTEM_DIR));
-    return Stream.concat(
+    return Stream.of(
             RootLockout.of(image, settings.hasNode("datanode"), System.getenv()).stream(),
-            SenderLockouts.of(settings, image).stream())
+            SenderLockouts.of(settings, image).stream(),
+            GatewayLockout.of(image).stream())
+        .flatMap(steps -> steps)
         .toList();
   }
 

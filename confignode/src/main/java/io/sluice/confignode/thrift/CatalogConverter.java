@@ -11,9 +11,7 @@ import io.sluice.common.rpc.PartingRegion;
 import io.sluice.common.rpc.ReceivedSettingInfo;
 import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.rpc.SpaceQuotaInfo;
-import io.sluice.common.sync.ManagedKind;
 import io.sluice.common.sync.SinkAttribute;
-import io.sluice.common.sync.manage.ReceivedSetting;
 import io.sluice.common.value.Fields;
 import io.sluice.confignode.core.metadata.BackupsImage;
 import io.sluice.confignode.core.metadata.ClusterImage;
@@ -46,7 +44,7 @@ public final class CatalogConverter {
         .setTemplates(TemplateConverter.templates(image))
         .setTemplatePaths(TemplateConverter.paths(image))
         .setReceived(received(image))
-        .setReceivedTtlRules(receivedTtlRules(image))
+        .setReceivedTtlRules(image.management().receivedTtlRules())
         .setBackups(backups(image))
         .setFunctions(image.functions())
         .setJoins(JoinConverter.catalog(image.users().joins()));
@@ -122,7 +120,9 @@ public final class CatalogConverter {
       change.setTtlRules(image.databases().ttlRules());
     }
     if (!received(before).equals(received(image))) {
-      change.setReceived(received(image)).setReceivedTtlRules(receivedTtlRules(image));
+      change
+          .setReceived(received(image))
+          .setReceivedTtlRules(image.management().receivedTtlRules());
     }
     if (!before.users().equals(image.users())) {
       change.setUsers(UserConverter.users(image)).setRoles(UserConverter.roles(image));
@@ -166,11 +166,6 @@ public final class CatalogConverter {
                         .link()
                         .get(SinkAttribute.MANAGED_SELECTION)))
         .toList();
-  }
-
-  private static Map<String, Long> receivedTtlRules(ClusterImage image) {
-    ReceivedSetting ttl = image.management().received().get(ManagedKind.TTL.key());
-    return ttl == null ? Map.of() : ttl.ttlRules();
   }
 
   private static Map<String, String> revoked(ClusterImage image) {

@@ -1,6 +1,7 @@
 package io.sluice.confignode.core.metadata;
 
 import io.sluice.common.collect.PersistentMap;
+import io.sluice.common.sync.ManagedKind;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.ReceivedSetting;
 import java.util.ArrayList;
@@ -121,5 +122,11 @@ public record ManagementImage(
         (sender, history) -> records.add(new MetadataRecord.SenderHistorySet(sender, history)));
     received.values().forEach(one -> records.add(new MetadataRecord.SettingReceived(one)));
     return records;
+  }
+
+  /** Returns the TTL rules that a receiver has set here. */
+  public Map<String, Long> receivedTtlRules() {
+    ReceivedSetting ttl = received.get(ManagedKind.TTL.key());
+    return ttl == null ? Map.of() : ttl.ttlRules();
   }
 }
