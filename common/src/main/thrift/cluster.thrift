@@ -775,6 +775,8 @@ struct RegisterDataNodeResp {
   7: optional map<string, string> settings
   /** With a refusal: the node was removed from this cluster. Since 0.5.0. */
   8: optional bool removed
+  /** The other DataNodes wait as copies, so a node without a fingerprint must wait too. Since 0.7.0. */
+  9: optional bool copyWaits
 }
 
 struct NodeState {
@@ -1456,6 +1458,8 @@ struct HeartbeatResp {
   21: optional i32 disks
   /** The problems of the node. Since 0.5.0. */
   22: optional list<FindingInfo> findings
+  /** The name under which the node waits as a copy; absent if it does not wait. Since 0.7.0. */
+  30: optional string waitingCopy
 }
 
 struct FeedDetailsResp {

@@ -36,6 +36,13 @@ public record WaitingCopy(int code, String evidence) {
     return value.equals(name()) || value.equals("any");
   }
 
+  /** Returns why the copy of this name contacts no webhook, backup target or MQTT broker. */
+  public static String isolationOf(String name) {
+    return ("this copy of the edge waits for its confirmation. If it replaces the original, run"
+            + " SET CONFIGURATION 'sync_confirmed_copy'='%s'")
+        .formatted(name);
+  }
+
   /** Describes the problem and its remedies. */
   public Finding finding(UUID cluster) {
     return new Finding(

@@ -1,9 +1,11 @@
 package io.sluice.confignode.controller;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.WaitingCopy;
 import io.sluice.confignode.core.command.Command;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.raft.NotLeadingException;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** What the background tasks of one term share. */
@@ -22,5 +24,10 @@ record LeaderContext(
     if (!command.decide(image(), 0).isEmpty()) {
       decisions.decide(command);
     }
+  }
+
+  /** Returns the reason if this cluster is a copy that must not act for the original (ADR 124). */
+  Optional<String> waitingCopy() {
+    return health.waitingCopy(image().nodes().dataNodes().keySet()).map(WaitingCopy::isolationOf);
   }
 }

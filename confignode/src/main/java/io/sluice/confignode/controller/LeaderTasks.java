@@ -3,6 +3,7 @@ package io.sluice.confignode.controller;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.common.config.Parameter;
 import io.sluice.common.config.Parameters;
+import io.sluice.common.config.Rehearsal;
 import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.feature.FeatureLevels;
@@ -247,12 +248,24 @@ public final class LeaderTasks implements AutoCloseable {
             new ProblemMonitor(
                 group::image,
                 command -> decider.submit(command, term),
-                options.rehearsal(),
+                this::isolation,
                 registry,
                 clock,
                 wallClock),
             clock,
             wallClock);
+  }
+
+  /** Returns why this cluster must not call its webhooks. */
+  private Optional<String> isolation() {
+    return options.rehearsal() ? Optional.of(Rehearsal.NO_CONNECTIONS) : context.waitingCopy();
+  }
+
+  /** Returns whether the DataNodes other than this one wait as copies. */
+  public boolean othersWaitAsCopies(int node) {
+    Set<Integer> others = new TreeSet<>(group.image().nodes().dataNodes().keySet());
+    others.remove(node);
+    return health.waitingCopy(others).isPresent();
   }
 
   private Stream<Finding> findings() {

@@ -19,6 +19,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -53,6 +54,9 @@ public final class NodeHealth {
   /** Since when answers of a node lack a pipe that runs. */
   private final Map<Lacking, Long> lackingSinceMs = new ConcurrentHashMap<>();
 
+  /** By node, the name of the copy in its latest answer. It stays when the node falls silent. */
+  private final Map<Integer, Optional<String>> copies = new ConcurrentHashMap<>();
+
   private record LedAt(int node, long atMs) {}
 
   private record Lacking(int node, long pipe) {}
@@ -82,6 +86,7 @@ public final class NodeHealth {
   }
 
   public void answered(int node, HeartbeatResp answer) {
+    copies.put(node, Optional.ofNullable(answer.getWaitingCopy()));
     Map<Long, PipeReport> reports = new HashMap<>();
     answer.getPipes().forEach(report -> reports.put(report.getNumber(), report));
     long nowMs = clock.nowMs();
@@ -168,6 +173,23 @@ public final class NodeHealth {
       return NodeStatus.UNKNOWN;
     }
     return last != null && last.readOnly() ? NodeStatus.READ_ONLY : NodeStatus.RUNNING;
+  }
+
+  /**
+   * Returns the name of a copy if all of these nodes that have answered wait as copies (ADR 124).
+   * One node that does not wait shows that the cluster is the original, or has been confirmed.
+   */
+  Optional<String> waitingCopy(Collection<Integer> nodes) {
+    List<Optional<String>> heard =
+        nodes.stream().map(copies::get).filter(Objects::nonNull).toList();
+    return heard.contains(Optional.<String>empty())
+        ? Optional.empty()
+        : heard.stream().flatMap(Optional::stream).findFirst();
+  }
+
+  /** Returns whether no DataNode has answered this leader, although one may still be starting. */
+  boolean awaitsFirstAnswer() {
+    return copies.isEmpty() && recent(clock.nowMs() - startedAtMs);
   }
 
   /** Returns whether any DataNode has answered within the given time. */

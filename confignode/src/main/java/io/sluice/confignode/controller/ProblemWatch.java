@@ -84,7 +84,8 @@ public final class ProblemWatch implements AutoCloseable {
             wallClock.nowMs(), group.image().featureLevel() >= Feature.WATCHED_DEVICES.level());
     cluster.run(survey);
     List<ProblemMemo> flows = senders.survey(survey);
-    monitor.update(survey, flows, !health.up(group.image().nodes().dataNodes().keySet()).isEmpty());
+    boolean serving = !health.up(group.image().nodes().dataNodes().keySet()).isEmpty();
+    monitor.update(survey, flows, serving, health.awaitsFirstAnswer());
   }
 
   public ProblemMonitor monitor() {

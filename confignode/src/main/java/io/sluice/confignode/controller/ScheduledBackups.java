@@ -144,7 +144,7 @@ public final class ScheduledBackups implements AutoCloseable {
     // The ConfigNode of a standalone process starts before its DataNode.
     return up.stream().noneMatch(node -> context.health().report(node).isPresent())
         ? Optional.of("no DataNode is running")
-        : image.unsettledPlacement(node -> !up.contains(node));
+        : context.waitingCopy().or(() -> image.unsettledPlacement(node -> !up.contains(node)));
   }
 
   private void attempt(String target)
@@ -204,9 +204,10 @@ public final class ScheduledBackups implements AutoCloseable {
 
   /** Executes START BACKUP. */
   public void request() throws StatusException {
-    if (rehearsal) {
+    Optional<String> isolation = isolation();
+    if (isolation.isPresent()) {
       throw new StatusException(
-          StatusCode.EXECUTE_ERROR, "Cannot start a backup: " + Rehearsal.NO_BACKUPS + ".");
+          StatusCode.EXECUTE_ERROR, "Cannot start a backup: " + isolation.get() + ".");
     }
     if (target().isEmpty()) {
       throw new StatusException(
@@ -215,6 +216,11 @@ public final class ScheduledBackups implements AutoCloseable {
     }
     schedule.request();
     tick();
+  }
+
+  /** Returns why this cluster must not write to the repository of its original. */
+  private Optional<String> isolation() {
+    return rehearsal ? Optional.of(Rehearsal.NO_BACKUPS) : context.waitingCopy();
   }
 
   /** Returns whether a backup is running or waiting to begin. */
@@ -240,8 +246,9 @@ public final class ScheduledBackups implements AutoCloseable {
                         ? null
                         : CostConverter.toInfo(last.cost())));
 
-    if (rehearsal) {
-      return row.setState("OFF").setMessage(Rehearsal.NO_BACKUPS);
+    Optional<String> isolation = isolation();
+    if (isolation.isPresent()) {
+      return row.setState("OFF").setMessage(isolation.get());
     }
     if (!backups.failure().isEmpty()) {
       return row.setState(doing.isPresent() ? "RETRYING" : "FAILED")

@@ -1,7 +1,6 @@
 package io.sluice.confignode.problems;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.sluice.common.config.Rehearsal;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.problem.Finding;
 import io.sluice.common.problem.ProblemCode;
@@ -49,7 +48,7 @@ public final class ProblemMonitor implements AutoCloseable {
 
   private final Supplier<ClusterImage> image;
   private final Function<Command, CompletableFuture<?>> decide;
-  private final boolean rehearsal;
+  private final Supplier<Optional<String>> isolation;
   private final MonotonicClock clock;
   private final WallClock wallClock;
   private final ProblemTracker tracker;
@@ -76,17 +75,21 @@ public final class ProblemMonitor implements AutoCloseable {
     }
   }
 
-  /** Restores the state from the image, which must include all entries of earlier terms. */
+  /**
+   * Restores the state from the image, which must include all entries of earlier terms.
+   *
+   * @param isolation tells why no webhook may be called at present
+   */
   public ProblemMonitor(
       Supplier<ClusterImage> image,
       Function<Command, CompletableFuture<?>> decide,
-      boolean rehearsal,
+      Supplier<Optional<String>> isolation,
       MeterRegistry registry,
       MonotonicClock clock,
       WallClock wallClock) {
     this.image = image;
     this.decide = decide;
-    this.rehearsal = rehearsal;
+    this.isolation = isolation;
     this.clock = clock;
     this.wallClock = wallClock;
     this.tracker = new ProblemTracker(image.get().problems().memos(Problem.class), clock.nowMs());
@@ -99,8 +102,10 @@ public final class ProblemMonitor implements AutoCloseable {
    *
    * @param latestFlows are stored together with the problems
    * @param serving whether a DataNode is up; pings are not sent otherwise
+   * @param starting whether it is too early to know the isolation; nothing is sent then
    */
-  public synchronized void update(Survey survey, List<ProblemMemo> latestFlows, boolean serving) {
+  public synchronized void update(
+      Survey survey, List<ProblemMemo> latestFlows, boolean serving, boolean starting) {
     if (requests.isShutdown()) {
       return;
     }
@@ -127,6 +132,7 @@ public final class ProblemMonitor implements AutoCloseable {
     meters.update(rows);
     // The ping of a second copy would hide the death of the original.
     boolean alive = serving && !image.get().backups().awaitsTakeOver();
+    boolean sends = !starting && isolation.get().isEmpty();
     endpoints.forEach(
         (webhook, endpoint) -> {
           endpoint.outbox.follow(
@@ -134,7 +140,7 @@ public final class ProblemMonitor implements AutoCloseable {
               problem -> stored.silencedUntilMs(problem, survey.epochMs()).isPresent(),
               nowMs,
               survey.epochMs());
-          if (!rehearsal && (alive || webhook.format() != WebhookFormat.PING)) {
+          if (sends && (alive || webhook.format() != WebhookFormat.PING)) {
             endpoint
                 .outbox
                 .take(nowMs)
@@ -229,15 +235,16 @@ public final class ProblemMonitor implements AutoCloseable {
     return ProblemConverter.shown(webhook)
         .setPending(endpoint.outbox.pending())
         .setDeliveredAtMs(endpoint.deliveredAtMs)
-        .setFailure(rehearsal ? Rehearsal.NO_CONNECTIONS : endpoint.failure);
+        .setFailure(isolation.get().orElse(endpoint.failure));
   }
 
   /** Sends a test message, and waits for the answer. */
   public void verify(Webhook webhook) throws StatusException {
-    if (rehearsal) {
+    Optional<String> refusal = isolation.get();
+    if (refusal.isPresent()) {
       throw new StatusException(
           StatusCode.EXECUTE_ERROR,
-          "Cannot call %s: %s.".formatted(webhook, Rehearsal.NO_CONNECTIONS));
+          "Cannot call %s: %s.".formatted(webhook, refusal.get()));
     }
     Optional<String> failure = client.send(webhook, List.of(bodies().test(webhook.format())));
     record(webhook, endpoint(webhook), failure);

@@ -112,7 +112,8 @@ final class Registration {
         .setNodeId(id)
         .setCatalog(CatalogConverter.whole(image).setFeatures(features))
         .setPipes(ImageConverter.pipeTable(image))
-        .setSharedLogs(sharedLogsCreatedBy(id, image));
+        .setSharedLogs(sharedLogsCreatedBy(id, image))
+        .setCopyWaits(leader.othersWaitAsCopies(id));
   }
 
   /** Returns whether a node has been a member of this cluster and is none now. */

@@ -113,4 +113,29 @@ class NodeHealthTest {
     assertThat(health.worst(5).orElseThrow().getHealth()).isEqualTo(PipeHealth.WARN);
     assertThat(health.worst(6)).isEmpty();
   }
+
+  @Test
+  void aClusterIsACopyWhileAllNodesThatHaveAnsweredWait() {
+    List<Integer> nodes = List.of(1, 2);
+    assertThat(health.awaitsFirstAnswer()).isTrue();
+
+    health.answered(1, heartbeatOf("copy_1"));
+    health.forget(1);
+    assertThat(health.awaitsFirstAnswer()).isFalse();
+    assertThat(health.waitingCopy(nodes)).contains("copy_1");
+    assertThat(health.waitingCopy(List.of(2))).isEmpty();
+
+    health.answered(2, heartbeatOf(null));
+    assertThat(health.waitingCopy(nodes)).isEmpty();
+  }
+
+  @Test
+  void theWaitForAFirstAnswerEndsSoThatAnOutageIsReported() {
+    nowMs.addAndGet(20_000);
+    assertThat(health.awaitsFirstAnswer()).isFalse();
+  }
+
+  private static HeartbeatResp heartbeatOf(String copy) {
+    return new HeartbeatResp().setPipes(List.of()).setWaitingCopy(copy);
+  }
 }

@@ -205,7 +205,8 @@ public final class DataNode implements AutoCloseable {
                 node.settings.get(MqttParameters.HANDLERS),
                 node.settings.get(MqttParameters.SYNC_WINDOW_MS),
                 node.clock));
-    MqttStartup.start(node, cluster, sessions, lines, problems, ingestion);
+    MqttStartup.start(
+        node, cluster, sessions, lines, problems, ingestion, pipes.control()::waitingCopy);
     collectors.start(sessions, ingestion, resources);
     publishMetrics(pipes, clients, unknown);
     // These run first at a stop, while the node still serves and forwards requests.
@@ -289,7 +290,8 @@ public final class DataNode implements AutoCloseable {
                 new CopyCheck(
                     system,
                     FingerprintReader.SYSTEM.of(system),
-                    cluster.joined.pipes().getPipesSize() > 0),
+                    cluster.joined.pipes().getPipesSize() > 0,
+                    cluster.joined.copyWaits()),
                 node.clock));
     pipes.confirmCopyNamed(node.settings.get(Parameters.SYNC_CONFIRMED_COPY));
     pipes.backlog().limit(NodeOptions.backlog(node.settings));

@@ -7,6 +7,7 @@ import io.sluice.common.config.Settings;
 import io.sluice.common.node.NodeProblems;
 import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.WaitingCopy;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.ingest.IngestThreads;
@@ -24,6 +25,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,7 +50,8 @@ final class MqttStartup {
       Sessions sessions,
       LineWriter lines,
       NodeProblems problems,
-      IngestThreads threads)
+      IngestThreads threads,
+      Supplier<Optional<String>> waitingCopy)
       throws IOException {
     Settings settings = node.settings;
     // Every broker must accept 23 letters and digits.
@@ -84,6 +87,8 @@ final class MqttStartup {
       service.subscribe(
           broker.get(),
           () -> node.certificates.identity().connecting(),
+          // A copy would take the session of the original, and acknowledge its messages.
+          () -> waitingCopy.get().map(WaitingCopy::isolationOf),
           settings.folder(Parameters.DN_SYSTEM_DIR));
     }
   }

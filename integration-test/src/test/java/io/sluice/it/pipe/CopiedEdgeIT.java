@@ -5,12 +5,19 @@ import static io.sluice.it.pipe.NodeStatements.eventually;
 import static io.sluice.it.pipe.NodeStatements.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpServer;
+import io.sluice.common.net.FreePorts;
 import io.sluice.it.TestClusters;
 import io.sluice.tools.local.LocalNode;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -40,7 +47,7 @@ class CopiedEdgeIT {
     cloud.awaitColumn(READINGS, "Time", "1");
     edge.kill9();
 
-    LocalNode copy = startCopy(edge, "copy");
+    LocalNode copy = startCopy(edge, "copy", "edge");
     run(copy, reading(2), "FLUSH", "STOP PIPE to_cloud", "START PIPE to_cloud");
     String problem = awaitProblem(copy);
     assertThatThrownBy(() -> run(copy, "REPAIR PIPE to_cloud"))
@@ -65,8 +72,51 @@ class CopiedEdgeIT {
     assertThatAWaitingCopyAnnouncesNoDrop(copy);
   }
 
+  @Test
+  void aCopyCallsNoWebhookAndMakesNoBackupUntilItIsConfirmed() throws Exception {
+    var pings = new AtomicInteger();
+    HttpServer webhook =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    webhook.createContext(
+        "/",
+        exchange -> {
+          pings.incrementAndGet();
+          exchange.sendResponseHeaders(204, -1);
+          exchange.close();
+        });
+    webhook.start();
+    try (var ports = new FreePorts()) {
+      LocalNode edge = CLUSTERS.named("watched").addStandalone();
+      edge.start();
+      run(
+          edge,
+          "CREATE PIPESINK cloud AS IoTDB (host='127.0.0.1', port=%d)"
+              .formatted(ports.take(1).getFirst()),
+          "CREATE PIPE to_cloud TO cloud",
+          "CREATE WEBHOOK alive WITH format='ping', url='http://127.0.0.1:%d/', interval='1s'"
+              .formatted(webhook.getAddress().getPort()));
+      edge.stop();
+      pings.set(0);
+
+      LocalNode copy = startCopy(edge, "silent", "watched");
+      Path target = CLUSTERS.folder().resolve("backups");
+      run(copy, "SET CONFIGURATION 'backup_target'='" + target + "'");
+      eventually(() -> assertThat(column(copy, "SHOW BACKUP", "State")).containsExactly("OFF"));
+      String reason = column(copy, "SHOW BACKUP", "Message").getFirst();
+      assertThatThrownBy(() -> run(copy, "START BACKUP")).hasMessageContaining(reason);
+      assertThatThrownBy(() -> run(copy, "VERIFY WEBHOOK alive")).hasMessageContaining(reason);
+      await().during(Duration.ofSeconds(5)).until(() -> pings.get() == 0 && !Files.exists(target));
+
+      run(copy, statement(reason, "SET CONFIGURATION \\S+"));
+      eventually(() -> assertThat(column(copy, "SHOW BACKUP", "State")).containsExactly("OK"));
+      eventually(() -> assertThat(pings).hasPositiveValue());
+    } finally {
+      webhook.stop(0);
+    }
+  }
+
   private void assertThatAWaitingCopyAnnouncesNoDrop(LocalNode original) throws Exception {
-    LocalNode copy = startCopy(original, "second");
+    LocalNode copy = startCopy(original, "second", "edge");
     String problem = awaitProblem(copy);
     run(
         copy,
@@ -90,9 +140,10 @@ class CopiedEdgeIT {
         () -> assertThat(column(copy, "SHOW PROBLEMS", "Code")).doesNotContain("UNCONFIRMED_COPY"));
   }
 
-  private static LocalNode startCopy(LocalNode original, String name) throws Exception {
+  private static LocalNode startCopy(LocalNode original, String name, String clusterName)
+      throws Exception {
     LocalNode copy = CLUSTERS.named(name).addStandalone();
-    copy.set("cluster_name", "edge");
+    copy.set("cluster_name", clusterName);
     Files.createDirectories(copy.home());
     try (Stream<Path> files = Files.walk(original.home().resolve("data"))) {
       for (Path file : files.toList()) {

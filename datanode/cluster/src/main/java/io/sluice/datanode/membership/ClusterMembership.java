@@ -64,9 +64,15 @@ public final class ClusterMembership {
    * @param catalog databases, regions and nodes
    * @param pipes the pipe table, null when the ConfigNode sent none
    * @param sharedLogs those that this node has created and must have on disk
+   * @param copyWaits whether the other DataNodes wait as copies (ADR 124)
    */
   public record Joined(
-      UUID clusterId, int nodeId, Catalog catalog, PipeTable pipes, List<UUID> sharedLogs) {}
+      UUID clusterId,
+      int nodeId,
+      Catalog catalog,
+      PipeTable pipes,
+      List<UUID> sharedLogs,
+      boolean copyWaits) {}
 
   public ClusterMembership(Options options, ConfigNodeClient configNode) {
     this.options = options;
@@ -112,7 +118,12 @@ public final class ClusterMembership {
             ? answer.getSharedLogs().stream().map(UUID::fromString).toList()
             : List.of();
     return new Joined(
-        now.clusterId(), now.nodeId(), answer.getCatalog(), answer.getPipes(), sharedLogs);
+        now.clusterId(),
+        now.nodeId(),
+        answer.getCatalog(),
+        answer.getPipes(),
+        sharedLogs,
+        answer.isCopyWaits());
   }
 
   /**

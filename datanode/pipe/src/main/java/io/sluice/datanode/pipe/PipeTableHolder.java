@@ -10,6 +10,7 @@ import io.sluice.common.rpc.PipeStatus;
 import io.sluice.common.rpc.PipeTable;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.WaitingCopy;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.internal.server.PipeControl;
@@ -289,6 +290,11 @@ public final class PipeTableHolder implements PipeControl {
         .filter(pipe -> pipe.state() != KnownPipe.State.DROPPED)
         .map(KnownPipe::number)
         .toList();
+  }
+
+  @Override
+  public Optional<String> waitingCopy() {
+    return sender.waiting().map(WaitingCopy::name);
   }
 
   @Override

@@ -163,7 +163,7 @@ public final class PipeNode extends LoopbackNode {
                 new TsFileTools(new ChunkCutter(SealOptions.DEFAULT), reader(), writer()),
                 SenderUsers.NONE,
                 expiry,
-                new CopyCheck(folder, FingerprintReader.SYSTEM.of(folder), false),
+                new CopyCheck(folder, FingerprintReader.SYSTEM.of(folder), false, false),
                 MonotonicClock.SYSTEM));
     host.mergeAsAllowedBy(pipes.floors());
     SureExpiry sureExpiry = new SureExpiry(expiry, () -> 0, ttl -> true);

@@ -42,6 +42,7 @@ final class BrokerSubscription {
   private final BrokerOptions options;
   private final WriteScope writeScope;
   private final Supplier<SslContext> tls;
+  private final Supplier<Optional<String>> isolation;
   private final MqttMetrics.Messages messages;
   private final RefusalLog logged;
   private final NodeProblems problems;
@@ -68,6 +69,7 @@ final class BrokerSubscription {
       MqttContext context,
       BrokerOptions options,
       Supplier<SslContext> tls,
+      Supplier<Optional<String>> isolation,
       NodeProblems problems,
       SparkplugHost sparkplug) {
     this.sparkplug = sparkplug;
@@ -76,6 +78,7 @@ final class BrokerSubscription {
     this.options = options;
     this.writeScope = WriteScope.of(options, context.parser());
     this.tls = tls;
+    this.isolation = isolation;
     this.messages = context.metrics().messages("broker");
     this.logged = new RefusalLog(context.clock());
     this.rebirthRequests = context.metrics().rebirthRequests();
@@ -118,9 +121,13 @@ final class BrokerSubscription {
       retry("cannot write as mqtt_broker_write_user: " + prepared.login().failure().getMessage());
       return;
     }
-    if (prepared.address().isUnresolved()) {
+    Optional<String> obstacle =
+        prepared.address().isUnresolved()
+            ? Optional.of("its host name cannot be resolved")
+            : isolation.get();
+    if (obstacle.isPresent()) {
       session.close();
-      retry("its host name cannot be resolved");
+      retry(obstacle.get());
       return;
     }
     BrokerConnection connection =

@@ -17,6 +17,7 @@ import io.sluice.datanode.session.Sessions;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -87,10 +88,15 @@ public final class MqttService {
    * Subscribes to a broker in the background.
    *
    * @param tls asked for each connection, if the broker's URL requires TLS
+   * @param isolation asked for each connection; tells why the node must not connect at present
    * @param directory holds the state of Sparkplug's edge nodes
    * @throws IOException if that state cannot be read
    */
-  public void subscribe(BrokerOptions broker, Supplier<SslContext> tls, Path directory)
+  public void subscribe(
+      BrokerOptions broker,
+      Supplier<SslContext> tls,
+      Supplier<Optional<String>> isolation,
+      Path directory)
       throws IOException {
     SparkplugHost sparkplug =
         new SparkplugHost(
@@ -99,6 +105,6 @@ public final class MqttService {
             context.rules(),
             context.clock(),
             context.options().budgetBytes());
-    new BrokerSubscription(context, broker, tls, problems, sparkplug).start();
+    new BrokerSubscription(context, broker, tls, isolation, problems, sparkplug).start();
   }
 }

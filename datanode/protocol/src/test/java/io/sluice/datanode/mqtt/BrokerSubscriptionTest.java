@@ -30,6 +30,7 @@ import java.net.ServerSocket;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.eclipse.tahu.message.model.Metric;
 import org.eclipse.tahu.message.model.MetricDataType;
@@ -49,6 +50,7 @@ class BrokerSubscriptionTest extends MqttFixture {
 
   private ServerSocket listener;
   private boolean started;
+  private volatile Optional<String> isolation = Optional.empty();
   @TempDir Path directory;
 
   @BeforeEach
@@ -69,6 +71,7 @@ class BrokerSubscriptionTest extends MqttFixture {
                 new BrokerOptions.Account("reader", "secret"),
                 writeUser),
             () -> null,
+            () -> isolation,
             directory);
   }
 
@@ -117,6 +120,20 @@ class BrokerSubscriptionTest extends MqttFixture {
 
     second.expect(PUBACK, 1);
     assertThat(points("root.plant", "t")).containsExactly("0=1.0");
+  }
+
+  @Test
+  void aWaitingCopyLeavesTheSessionToTheOriginalUntilItIsConfirmed() throws Exception {
+    isolation = Optional.of("this copy waits");
+    subscribe("plant/#", "root");
+    eventually(() -> problems.messages().toString().contains("this copy waits"));
+    listener.setSoTimeout(1);
+    assertThatThrownBy(listener::accept).isInstanceOf(SocketTimeoutException.class);
+
+    isolation = Optional.empty();
+    listener.setSoTimeout(60_000);
+    accept(MqttQoS.AT_LEAST_ONCE);
+    eventually(() -> subscribed() && problems.messages().isEmpty());
   }
 
   private static MqttMessage birth(String topic, long seq, Metric... metrics) throws IOException {

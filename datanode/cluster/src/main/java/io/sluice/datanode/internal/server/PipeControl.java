@@ -38,6 +38,9 @@ public interface PipeControl {
   /** Health of every running pipe as seen here. */
   List<PipeReport> reports();
 
+  /** Returns the name under which this node waits as a copy. */
+  Optional<String> waitingCopy();
+
   /** Returns the part of a pipe's health that concerns no single region. */
   PipeReport generalReport(long pipeNumber);
 

@@ -52,6 +52,11 @@ public final class FakePipeControl implements PipeControl {
   }
 
   @Override
+  public Optional<String> waitingCopy() {
+    return Optional.empty();
+  }
+
+  @Override
   public PipeReport generalReport(long pipeNumber) {
     return new PipeReport(pipeNumber, PipeHealth.NORMAL, "");
   }

@@ -45,17 +45,20 @@ public final class CopyCheck {
    *
    * @param directory the node's system directory
    * @param hasPipes whether the cluster has any. A node without pipes has no series to spoil.
+   * @param othersWait whether the other DataNodes are waiting copies. A new node then waits too.
    */
-  public CopyCheck(Path directory, Fingerprint present, boolean hasPipes) {
+  public CopyCheck(Path directory, Fingerprint present, boolean hasPipes, boolean othersWait) {
     this.file = new StateFile(directory.resolve(WaitingCopy.FINGERPRINT_FILE));
     this.present = present;
     this.stored = file.readHint(CopyCheck::parse, IF_UNREAD);
+    Optional<Stored> recorded =
+        stored.isEmpty() && othersWait ? Optional.of(new Stored(Fingerprint.NONE, "")) : stored;
     Optional<Fingerprint.Change> change =
-        stored
-            .filter(before -> hasPipes || !before.salt().isEmpty())
+        recorded
+            .filter(before -> hasPipes || othersWait || !before.salt().isEmpty())
             .flatMap(before -> present.changeFrom(before.fingerprint()));
     if (change.isPresent()) {
-      beginToWait(stored.orElseThrow(), change.get());
+      beginToWait(recorded.orElseThrow(), change.get());
     } else {
       store(
           new Stored(stored.map(Stored::fingerprint).map(present::succeeding).orElse(present), ""));
@@ -74,6 +77,7 @@ public final class CopyCheck {
                 switch (change) {
                   case HARDWARE -> "the edge runs on other hardware than before";
                   case DIRECTORY -> "the edge runs on a copy of its home directory";
+                  case INHERITED -> "the DataNode was added to a copy of the edge";
                 }));
   }
 

@@ -62,6 +62,19 @@ class CopyCheckTest {
   }
 
   @Test
+  void aNewNodeOfAWaitingClusterWaitsUntilItIsConfirmed() throws IOException {
+    Machine machine = new Machine().card("eth0", FIRST);
+    Fingerprint present = new FingerprintReader(machine.root).of(data);
+
+    WaitingCopy copy = new CopyCheck(data, present, false, true).waiting().orElseThrow();
+    assertThat(copy.evidence()).contains("added to a copy");
+    assertThat(start(machine)).contains(copy);
+
+    check(machine, true).confirm();
+    assertThat(new CopyCheck(data, present, true, true).waiting()).isEmpty();
+  }
+
+  @Test
   void aCardThatReturnsToItsMachineNeedsNoConfirmation() throws IOException {
     Machine original = new Machine().board("10000000a1").disk("A");
     start(original);
@@ -109,9 +122,11 @@ class CopyCheckTest {
   @Test
   void aFileSystemMayNumberItsFilesAnew() throws IOException {
     Set<HardwareId> hardware = Set.of(new HardwareId(HardwareId.Part.NETWORK, FIRST));
-    new CopyCheck(data, new Fingerprint("/data", 1, hardware, false), true);
+    new CopyCheck(data, new Fingerprint("/data", 1, hardware, false), true, false);
 
-    assertThat(new CopyCheck(data, new Fingerprint("/data", 2, hardware, false), true).waiting())
+    assertThat(
+            new CopyCheck(data, new Fingerprint("/data", 2, hardware, false), true, false)
+                .waiting())
         .isEmpty();
   }
 
@@ -221,7 +236,7 @@ class CopyCheckTest {
   }
 
   private CopyCheck check(Machine machine, boolean hasPipes) throws IOException {
-    return new CopyCheck(data, new FingerprintReader(machine.root).of(data), hasPipes);
+    return new CopyCheck(data, new FingerprintReader(machine.root).of(data), hasPipes, false);
   }
 
   private final class Machine {

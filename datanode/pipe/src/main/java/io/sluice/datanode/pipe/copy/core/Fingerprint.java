@@ -23,8 +23,12 @@ public record Fingerprint(String path, long inode, Set<HardwareId> hardware, boo
   /** What shows that data is a copy. */
   public enum Change {
     HARDWARE,
-    DIRECTORY
+    DIRECTORY,
+    INHERITED
   }
+
+  /** Is recorded by a node that has never run as a part of the original. */
+  public static final Fingerprint NONE = new Fingerprint("none", 0, Set.of(), false);
 
   public Fingerprint {
     hardware = Set.copyOf(hardware);
@@ -32,6 +36,9 @@ public record Fingerprint(String path, long inode, Set<HardwareId> hardware, boo
 
   /** Returns why data that was last used at {@code recorded} is a copy here, if it is one. */
   public Optional<Change> changeFrom(Fingerprint recorded) {
+    if (recorded.equals(NONE)) {
+      return Optional.of(Change.INHERITED);
+    }
     boolean sameInode = inode == recorded.inode;
     if (hasOtherHardwareThan(recorded) && !(sameInode && detachable)) {
       return Optional.of(Change.HARDWARE);
