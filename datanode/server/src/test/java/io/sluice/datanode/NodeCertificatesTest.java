@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.handler.ssl.SslContext;
 import io.sluice.common.config.Settings;
+import io.sluice.common.net.WhiteList;
 import io.sluice.common.node.Reconfiguration;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.tls.StoreFile;
@@ -33,6 +34,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("security")
 class NodeCertificatesTest {
+  private static final PortSecurity WITHOUT_CERTIFICATE =
+      new PortSecurity(null, true, null, WhiteList.EMPTY, WhiteList.EMPTY);
+
   private static final String STORE = "key_store_path=own.p12";
   private static final String TLS = "enable_thrift_ssl=true";
 
@@ -64,9 +68,9 @@ class NodeCertificatesTest {
 
   @Test
   void thePortIsPlainUnlessItIsSaid() throws Exception {
-    assertThat(NodeCertificates.open(settings()).port()).isEqualTo(PortSecurity.NONE);
+    assertThat(NodeCertificates.open(settings()).port()).isEqualTo(WITHOUT_CERTIFICATE);
     NodeCertificates forPipes = NodeCertificates.open(settings(STORE));
-    assertThat(forPipes.port()).isEqualTo(PortSecurity.NONE);
+    assertThat(forPipes.port()).isEqualTo(WITHOUT_CERTIFICATE);
     assertThat(forPipes.identity().subject()).isEqualTo("CN=edge-1");
   }
 
@@ -101,7 +105,7 @@ class NodeCertificatesTest {
       assertThat(get(client, "https" + location)).contains("/rest/v2/query");
       assertThat(get(client, "http" + location)).contains("accepts only TLS");
     }
-    assertThat(certificates.port()).isEqualTo(PortSecurity.NONE);
+    assertThat(certificates.port()).isEqualTo(WITHOUT_CERTIFICATE);
   }
 
   private static String get(HttpClient client, String url) throws Exception {

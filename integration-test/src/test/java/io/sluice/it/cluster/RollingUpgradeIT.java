@@ -150,6 +150,21 @@ class RollingUpgradeIT {
   }
 
   @Test
+  void theCheckHoldsBackANodeThatWasOpenedByHand() throws Exception {
+    LocalNode node = cluster("open").addStandalone();
+    node.set("proxy_protocol_addresses", "127.0.0.1");
+    node.start();
+    useThisBuild();
+    Map<String, String> keepsRoot = Map.of("CHOSEN", "root");
+
+    assertThatThrownBy(() -> node.maintain(keepsRoot, "check", "standalone"))
+        .hasMessageContaining("set plain_login_networks");
+    node.set("plain_login_networks", "none");
+    assertThat(node.maintain(keepsRoot, "check", "standalone")).contains("can start");
+    node.stop();
+  }
+
+  @Test
   void aHalfUpgradedClusterDoesNotOpenItsPortsWithRootRoot() throws Exception {
     LocalCluster cluster = cluster("mixed");
     cluster.addConfigNode().start();

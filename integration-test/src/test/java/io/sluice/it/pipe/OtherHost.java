@@ -103,6 +103,16 @@ record OtherHost(LocalNode node) {
     }
   }
 
+  /** Scrapes a metrics port. It has no PROXY protocol, so this request counts as local. */
+  String metricsOverTls(String portKey) throws Exception {
+    try (HttpClient client = HttpClient.newBuilder().sslContext(trusting()).build()) {
+      var uri = URI.create("https://localhost:" + node.port(portKey) + "/metrics");
+      return client
+          .send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString(UTF_8))
+          .body();
+    }
+  }
+
   /** Returns the return code of an MQTT 3.1.1 login. */
   int mqtt(boolean tls, String user, String password) throws Exception {
     var packet = new ByteArrayOutputStream();

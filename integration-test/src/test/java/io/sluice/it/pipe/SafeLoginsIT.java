@@ -96,6 +96,10 @@ class SafeLoginsIT {
                 .map(InetAddress::getHostAddress)
                 .toList());
     assertNeedsTls(edge);
+    for (String role : List.of("cn", "dn")) {
+      assertThat(new OtherHost(edge).metricsOverTls(role + "_metric_prometheus_reporter_port"))
+          .contains("jvm_memory_used_bytes");
+    }
     assertThatThrownBy(() -> run(edge, "CREATE JOIN TOKEN")).hasMessageContaining("no authority");
   }
 
