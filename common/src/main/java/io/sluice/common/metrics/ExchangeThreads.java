@@ -7,10 +7,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * Runs each HTTP exchange on a separate thread. An exchange reads and writes with
- * blocking calls, so a stalled client occupies a thread. When all threads are occupied, the oldest
- * exchange is interrupted, which closes its connection; a new request therefore never waits.
- * Thread-safe.
+ * Runs each HTTP exchange on a separate thread. An exchange reads and writes with blocking calls,
+ * so a stalled client occupies a thread. When all threads are occupied, the oldest exchange is
+ * interrupted, which closes its connection; a new request therefore never waits. Thread-safe.
  */
 final class ExchangeThreads implements Executor {
   static final int THREADS_MAX = 32;

@@ -19,8 +19,8 @@ import java.util.concurrent.Future;
 import java.util.function.Supplier;
 
 /**
- * A node's meters, served to Prometheus at {@code /metrics}, and its readiness at
- * {@code /ready}. Thread-safe.
+ * A node's meters, served to Prometheus at {@code /metrics}, and its readiness at {@code /ready}.
+ * Thread-safe.
  */
 public final class MetricsEndpoint implements AutoCloseable {
   private static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";

@@ -95,8 +95,7 @@ class MetricsAccessTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {"Forwarded: for=192.0.2.7", "x-forwarded-for: 192.0.2.7", "X-Real-IP:"})
+  @ValueSource(strings = {"Forwarded: for=192.0.2.7", "x-forwarded-for: 192.0.2.7", "X-Real-IP:"})
   void theClientOfALocalProxyNeedsTheToken(String header) throws Exception {
     Files.writeString(home.resolve("token"), TOKEN);
     MetricsAccess access = MetricsAccess.of(settings("token"), _ -> false);

@@ -243,8 +243,7 @@ public final class ProblemMonitor implements AutoCloseable {
     Optional<String> refusal = isolation.get();
     if (refusal.isPresent()) {
       throw new StatusException(
-          StatusCode.EXECUTE_ERROR,
-          "Cannot call %s: %s.".formatted(webhook, refusal.get()));
+          StatusCode.EXECUTE_ERROR, "Cannot call %s: %s.".formatted(webhook, refusal.get()));
     }
     Optional<String> failure = client.send(webhook, List.of(bodies().test(webhook.format())));
     record(webhook, endpoint(webhook), failure);

@@ -446,8 +446,7 @@ public final class DataNode implements AutoCloseable {
     var own =
         new OwnCluster(
             statements, cluster.configNode, cluster.catalog, cluster.rootPassword, pipes);
-    var forClients =
-        new ClientAuthority(own, node.certificates::needsAuthority);
+    var forClients = new ClientAuthority(own, node.certificates::needsAuthority);
     forClients.maintain();
     var authority =
         new CloudAuthority(

@@ -155,12 +155,11 @@ class RollingUpgradeIT {
     node.set("proxy_protocol_addresses", "127.0.0.1");
     node.start();
     useThisBuild();
-    Map<String, String> keepsRoot = Map.of("CHOSEN", "root");
 
-    assertThatThrownBy(() -> node.maintain(keepsRoot, "check", "standalone"))
+    assertThatThrownBy(() -> node.maintain(Map.of("CHOSEN", "root"), "check", "standalone"))
         .hasMessageContaining("set plain_login_networks");
-    node.set("plain_login_networks", "none");
-    assertThat(node.maintain(keepsRoot, "check", "standalone")).contains("can start");
+    var decided = Map.of("CHOSEN", "root", "SLUICE_plain_login_networks", "none");
+    assertThat(node.maintain(decided, "check", "standalone")).contains("can start");
     node.stop();
   }
 

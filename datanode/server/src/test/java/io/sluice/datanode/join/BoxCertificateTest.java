@@ -70,11 +70,7 @@ class BoxCertificateTest {
     managed = new ManagedCertificates(settings);
     cloud =
         new CloudAuthority(
-            () -> catalog,
-            managed,
-            Optional::empty,
-            new HostPort("0.0.0.0", 6667),
-            () -> nowMs);
+            () -> catalog, managed, Optional::empty, new HostPort("0.0.0.0", 6667), () -> nowMs);
     cloud.maintain();
   }
 
