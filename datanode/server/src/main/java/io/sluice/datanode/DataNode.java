@@ -1,6 +1,5 @@
 package io.sluice.datanode;
 
-import io.sluice.common.config.ClientTlsParameters;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.config.MqttParameters;
 import io.sluice.common.config.Parameters;
@@ -17,6 +16,7 @@ import io.sluice.common.node.Reconfiguration;
 import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.rpc.DataNodeService;
 import io.sluice.common.rpc.Endpoint;
+import io.sluice.common.rpc.JoinCatalog;
 import io.sluice.common.rpc.MetadataVersions;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.frame.Opening;
@@ -26,7 +26,6 @@ import io.sluice.common.tls.CertificateWatch;
 import io.sluice.datanode.access.CatalogUsers;
 import io.sluice.datanode.access.SendingUsers;
 import io.sluice.datanode.access.Users;
-import io.sluice.datanode.authority.EdgeHosts;
 import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.catalog.SureExpiry;
 import io.sluice.datanode.continuous.StartedRuns;
@@ -78,7 +77,6 @@ import io.sluice.storage.tsfile.write.TsFileSealer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -113,7 +111,10 @@ public final class DataNode implements AutoCloseable {
         new NodeReadings(cluster.nodeId(), node.settings.precision(), node.clock, WallClock.SYSTEM);
     this.collectors = new ConfiguredCollectors(node, cluster, problems);
     node.reconfiguration.onReloadOfFiles(collectors);
-    node.certificates.followAuthority(() -> EdgeHosts.exist(cluster.catalog.catalog()));
+    node.metrics.certifyBy(
+        () ->
+            Optional.ofNullable(cluster.catalog.catalog().getJoins())
+                .map(JoinCatalog::getAuthority));
   }
 
   /**
@@ -204,7 +205,8 @@ public final class DataNode implements AutoCloseable {
                 node.settings.get(MqttParameters.HANDLERS),
                 node.settings.get(MqttParameters.SYNC_WINDOW_MS),
                 node.clock));
-    MqttStartup.start(node, cluster, sessions, lines, problems, ingestion);
+    MqttStartup.start(
+        node, cluster, sessions, lines, problems, ingestion, pipes.control()::waitingCopy);
     collectors.start(sessions, ingestion, resources);
     publishMetrics(pipes, clients, unknown);
     // These run first at a stop, while the node still serves and forwards requests.
@@ -288,7 +290,8 @@ public final class DataNode implements AutoCloseable {
                 new CopyCheck(
                     system,
                     FingerprintReader.SYSTEM.of(system),
-                    cluster.joined.pipes().getPipesSize() > 0),
+                    cluster.joined.pipes().getPipesSize() > 0,
+                    cluster.joined.copyWaits()),
                 node.clock));
     pipes.confirmCopyNamed(node.settings.get(Parameters.SYNC_CONFIRMED_COPY));
     pipes.backlog().limit(NodeOptions.backlog(node.settings));
@@ -443,9 +446,7 @@ public final class DataNode implements AutoCloseable {
     var own =
         new OwnCluster(
             statements, cluster.configNode, cluster.catalog, cluster.rootPassword, pipes);
-    boolean needsTls = node.settings.get(ClientTlsParameters.REMOTE_LOGINS_NEED_TLS);
-    var forClients =
-        new ClientAuthority(own, () -> needsTls && node.certificates.operators().isEmpty());
+    var forClients = new ClientAuthority(own, node.certificates::needsAuthority);
     forClients.maintain();
     var authority =
         new CloudAuthority(
@@ -453,7 +454,6 @@ public final class DataNode implements AutoCloseable {
             managed,
             node.certificates::operators,
             new HostPort(client.getHost(), client.getPort()),
-            needsTls ? HostNetwork.names() : List.of(),
             WallClock.SYSTEM);
     authority.maintain();
     var oldBoxes = new OldBoxesCheck(node.certificates, cluster.configNode);

@@ -7,6 +7,9 @@ import io.sluice.common.config.Parameters;
 import io.sluice.common.config.RestParameters;
 import io.sluice.common.config.Settings;
 import io.sluice.common.config.SettingsException;
+import io.sluice.common.net.MalformedWhiteListException;
+import io.sluice.common.net.WhiteList;
+import io.sluice.common.node.PlainNetworks;
 import io.sluice.common.node.Reconfiguration;
 import io.sluice.common.thread.Lane;
 import io.sluice.common.time.WallClock;
@@ -15,13 +18,10 @@ import io.sluice.common.tls.StoreFile;
 import io.sluice.common.tls.TlsIdentity;
 import io.sluice.datanode.join.ManagedCertificates;
 import io.sluice.datanode.rpc.PortSecurity;
-import io.sluice.sync.receiver.MalformedWhiteListException;
-import io.sluice.sync.receiver.WhiteList;
 import io.sluice.sync.sender.port.TlsContexts;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,16 +45,13 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
   private final boolean https;
 
   private final ManagedCertificates managed;
-  private Settings settings;
+  private final PlainNetworks plainNetworks;
+  private volatile Settings settings;
   private volatile TlsIdentity identity;
   private volatile PortSecurity port;
-  private volatile PlainLogins plainLogins;
-  private volatile BooleanSupplier hasAuthorityForEdges = () -> false;
 
   /** The new identity that was checked and is to be applied next. */
   private TlsIdentity checked;
-
-  private PlainLogins checkedLogins;
 
   private NodeCertificates(Settings settings, TlsIdentity identity) throws SettingsException {
     this.managed = new ManagedCertificates(settings);
@@ -63,7 +60,7 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
     this.settings = settings;
     this.identity = identity;
     this.port = port(settings, identity);
-    this.plainLogins = new PlainLogins(settings);
+    this.plainNetworks = new PlainNetworks(settings);
   }
 
   /**
@@ -113,11 +110,6 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
     identity.listening(); // Done now, since the first connection would do it on an event loop.
   }
 
-  /** Sets how to tell whether the cluster has an authority for edges, before any port opens. */
-  void followAuthority(BooleanSupplier forEdges) {
-    hasAuthorityForEdges = forEdges;
-  }
-
   /** Looks for a renewed certificate regularly, until the lane is shut down. */
   void lookingBy(Lane lane) {
     new CertificateRenewal(this::replaceExpired, WallClock.SYSTEM).lookingBy(lane);
@@ -132,6 +124,10 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
 
   TlsIdentity identity() {
     return identity;
+  }
+
+  PlainNetworks plainNetworks() {
+    return plainNetworks;
   }
 
   ManagedCertificates managed() {
@@ -155,12 +151,18 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
         configured.plainClients(),
         operators.isPresent() ? builtIn : null,
         configured.proxies(),
-        plainLogins.networks(hasAuthorityForEdges.getAsBoolean()));
+        PlainLogins.restricts(settings) ? plainNetworks.listed() : WhiteList.ALL);
   }
 
   /** Returns the operator's certificate, if the client port presents one. */
   Optional<TlsIdentity> operators() {
     return Optional.ofNullable(port.identity()).filter(configured -> configured.subject() != null);
+  }
+
+  /** Returns whether other hosts depend on a certificate of the built-in authority for TLS. */
+  boolean needsAuthority() {
+    return (operators().isEmpty() && PlainLogins.isOpen(settings))
+        || !settings.get(Parameters.METRICS_TOKEN_FILE).isEmpty();
   }
 
   private TlsIdentity orManaged(TlsIdentity configured) {
@@ -203,16 +205,15 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
   @Override
   public synchronized void reload(Settings fresh, boolean dryRun)
       throws Reconfiguration.SettingsRefusedException {
+    plainNetworks.reload(fresh, dryRun);
     try {
       if (dryRun) {
         checked = identity.renewed(keys(fresh), trust(fresh));
         port(fresh, checked);
         prepareHttps(checked);
-        checkedLogins = new PlainLogins(fresh);
       } else {
         port = port(fresh, checked);
         identity = checked;
-        plainLogins = checkedLogins;
         settings = fresh;
         bySinksTrust.clear();
       }

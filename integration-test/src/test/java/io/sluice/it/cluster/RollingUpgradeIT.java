@@ -150,6 +150,20 @@ class RollingUpgradeIT {
   }
 
   @Test
+  void theCheckHoldsBackANodeThatWasOpenedByHand() throws Exception {
+    LocalNode node = cluster("open").addStandalone();
+    node.set("proxy_protocol_addresses", "127.0.0.1");
+    node.start();
+    useThisBuild();
+
+    assertThatThrownBy(() -> node.maintain(Map.of("CHOSEN", "root"), "check", "standalone"))
+        .hasMessageContaining("set plain_login_networks");
+    var decided = Map.of("CHOSEN", "root", "SLUICE_plain_login_networks", "none");
+    assertThat(node.maintain(decided, "check", "standalone")).contains("can start");
+    node.stop();
+  }
+
+  @Test
   void aHalfUpgradedClusterDoesNotOpenItsPortsWithRootRoot() throws Exception {
     LocalCluster cluster = cluster("mixed");
     cluster.addConfigNode().start();

@@ -3,11 +3,11 @@ package io.sluice.it.pipe;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.sluice.common.authority.Pem;
 import io.sluice.common.net.TcpForwarder;
 import io.sluice.common.tls.StoreFile;
 import io.sluice.common.tls.TestAuthority;
 import io.sluice.common.tls.TlsIdentity;
-import io.sluice.datanode.authority.Pem;
 import io.sluice.it.Sql;
 import io.sluice.tools.local.LocalNode;
 import java.io.ByteArrayOutputStream;
@@ -100,6 +100,16 @@ record OtherHost(LocalNode node) {
       }
       var response = client.send(builder.build(), HttpResponse.BodyHandlers.ofString(UTF_8));
       return response.statusCode() + " " + response.body();
+    }
+  }
+
+  /** Scrapes a metrics port. It has no PROXY protocol, so this request counts as local. */
+  String metricsOverTls(String portKey) throws Exception {
+    try (HttpClient client = HttpClient.newBuilder().sslContext(trusting()).build()) {
+      var uri = URI.create("https://localhost:" + node.port(portKey) + "/metrics");
+      return client
+          .send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString(UTF_8))
+          .body();
     }
   }
 

@@ -66,6 +66,7 @@ public final class ClusterMembership {
    * @param pipes the pipe table, null when the ConfigNode sent none
    * @param sharedLogs those that this node has created and must have on disk
    * @param clockAheadMs by how much this node's clock is ahead of the leading ConfigNode's
+   * @param copyWaits whether the other DataNodes wait as copies (ADR 124)
    */
   public record Joined(
       UUID clusterId,
@@ -73,7 +74,8 @@ public final class ClusterMembership {
       Catalog catalog,
       PipeTable pipes,
       List<UUID> sharedLogs,
-      long clockAheadMs) {}
+      long clockAheadMs,
+      boolean copyWaits) {}
 
   public ClusterMembership(Options options, ConfigNodeClient configNode) {
     this.options = options;
@@ -124,7 +126,8 @@ public final class ClusterMembership {
         answer.getCatalog(),
         answer.getPipes(),
         sharedLogs,
-        answer.isSetNowMs() ? WallClock.SYSTEM.nowMs() - answer.getNowMs() : 0);
+        answer.isSetNowMs() ? WallClock.SYSTEM.nowMs() - answer.getNowMs() : 0,
+        answer.isCopyWaits());
   }
 
   /**

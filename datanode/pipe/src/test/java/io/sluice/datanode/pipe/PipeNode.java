@@ -12,6 +12,7 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.net.FreePorts;
+import io.sluice.common.net.WhiteList;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.DatabaseInfo;
@@ -62,7 +63,6 @@ import io.sluice.storage.tsfile.write.SealedFileWriter;
 import io.sluice.storage.tsfile.write.TsFileDialect;
 import io.sluice.storage.tsfile.write.TsFileSealer;
 import io.sluice.sync.receiver.SenderRules;
-import io.sluice.sync.receiver.WhiteList;
 import io.sluice.sync.receiver.config.SyncReceiverOptions;
 import io.sluice.sync.receiver.port.SenderUsers;
 import io.sluice.sync.sender.config.SyncSenderOptions;
@@ -163,7 +163,7 @@ public final class PipeNode extends LoopbackNode {
                 new TsFileTools(new ChunkCutter(SealOptions.DEFAULT), reader(), writer()),
                 SenderUsers.NONE,
                 expiry,
-                new CopyCheck(folder, FingerprintReader.SYSTEM.of(folder), false),
+                new CopyCheck(folder, FingerprintReader.SYSTEM.of(folder), false, false),
                 MonotonicClock.SYSTEM));
     host.mergeAsAllowedBy(pipes.floors());
     SureExpiry sureExpiry = new SureExpiry(expiry, () -> 0, ttl -> true);

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.sluice.common.authority.Issuer;
+import io.sluice.common.authority.Pem;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
@@ -18,8 +20,6 @@ import io.sluice.common.sync.HeartbeatInterval;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.time.WallClock;
 import io.sluice.common.tls.TlsIdentity;
-import io.sluice.datanode.authority.Issuer;
-import io.sluice.datanode.authority.Pem;
 import io.sluice.datanode.authority.Token;
 import io.sluice.sync.receiver.net.BoxGate;
 import io.sluice.sync.receiver.port.SenderUsers;
@@ -70,12 +70,7 @@ class BoxCertificateTest {
     managed = new ManagedCertificates(settings);
     cloud =
         new CloudAuthority(
-            () -> catalog,
-            managed,
-            Optional::empty,
-            new HostPort("0.0.0.0", 6667),
-            List.of(),
-            () -> nowMs);
+            () -> catalog, managed, Optional::empty, new HostPort("0.0.0.0", 6667), () -> nowMs);
     cloud.maintain();
   }
 
