@@ -1623,6 +1623,8 @@ struct RegionSyncStateReq {
 struct RegionQuarantineReq {
   1: required string region      // UUID
   2: required i64 pipeNumber
+  /** Whether the pipe has no SyncDelOp, so that the times include deleted points. */
+  3: optional bool sendsDeleted
 }
 struct QuarantinedSeriesRow {
   1: required string device

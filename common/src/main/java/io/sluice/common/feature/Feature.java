@@ -70,6 +70,7 @@ public enum Feature {
   UNCONFIRMED_SLICES(6, "deferrals that keep the unconfirmed slices of an earlier backlog"),
   REMOTE_OPERATIONS(
       6, "starting, releasing and recomputing at senders, their sampling and their usage"),
+  DISCARDED_POINTS(7, "RETRY PIPE ... QUARANTINE FORCE, and the quarantine of a deleted database"),
   TTL_SOURCES(7, "the record of the path that set a database's TTL"),
   CLUSTER_SECRET(7, "the cluster secret"),
   UNLISTED_ADDRESSES(7, "the refusal of senders without a user at a cloud with an authority");

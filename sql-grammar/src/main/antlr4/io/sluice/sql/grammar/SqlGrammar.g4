@@ -105,7 +105,8 @@ statement
   | SHOW (PIPES | PIPE identifier?) limits                                                # showPipes
   | SHOW PIPE identifier DETAILS (OF DATABASE? path (COMMA path)*)? limits                # showPipeDetails
   | SHOW PIPE identifier QUARANTINE                                                       # showPipeQuarantine
-  | RETRY PIPE identifier QUARANTINE                                                      # retryPipeQuarantine
+  | RETRY PIPE identifier QUARANTINE
+      ({"FORCE".equalsIgnoreCase(getCurrentToken().getText())}? force=ID)?                # retryPipeQuarantine
   | VERIFY PIPE identifier (WHERE condition)? DETACHED?                                   # verifyPipe
   | REPAIR PIPE identifier
       ({"FORCE".equalsIgnoreCase(getCurrentToken().getText())}? force=ID)?

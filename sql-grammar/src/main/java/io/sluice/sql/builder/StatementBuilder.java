@@ -366,7 +366,8 @@ public final class StatementBuilder extends ClusterBuilder {
 
   @Override
   public Statement visitRetryPipeQuarantine(SqlGrammar.RetryPipeQuarantineContext context) {
-    return new PipeStatement.RetryQuarantine(PipeBuilder.nameOrNull(context.identifier()));
+    return new PipeStatement.RetryQuarantine(
+        PipeBuilder.nameOrNull(context.identifier()), context.force != null);
   }
 
   @Override

@@ -78,6 +78,6 @@ public sealed interface PipeStatement extends Statement {
   /** SHOW PIPE name QUARANTINE. */
   record Quarantine(String name) implements PipeStatement {}
 
-  /** RETRY PIPE name QUARANTINE. */
-  record RetryQuarantine(String name) implements PipeStatement {}
+  /** RETRY PIPE name QUARANTINE [FORCE]. FORCE gives up the deleted points of the series. */
+  record RetryQuarantine(String name, boolean force) implements PipeStatement {}
 }

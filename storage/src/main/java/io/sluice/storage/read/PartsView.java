@@ -1,6 +1,8 @@
 package io.sluice.storage.read;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.ListingMeter;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
@@ -10,9 +12,13 @@ import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.RegionView.Hidden;
 import io.sluice.storage.region.RegionView.Memory;
 import io.sluice.storage.region.SealedFile;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.apache.tsfile.enums.TSDataType;
 
 /**
  * A view of given files and memtables that has no schema. It suits scans, which name the types of
@@ -32,6 +38,32 @@ public record PartsView(
   /** Returns a view of the sorted points of one series. */
   public static PartsView of(SeriesInfo series, PointBatch points) {
     return new PartsView(List.of(), List.of(new OneSeries(series.key(), points)), key -> List.of());
+  }
+
+  /**
+   * Divides the files and memtables that may have some times of a series by its type in them. The
+   * types differ if the series was altered, or deleted and created again.
+   */
+  public static Map<TSDataType, PartsView> byType(
+      RegionReader reader, RegionView view, SeriesKey series, TimeRange times)
+      throws StatusException {
+    Map<TSDataType, PartsView> byType = new EnumMap<>(TSDataType.class);
+    Function<TSDataType, PartsView> empty =
+        type -> new PartsView(new ArrayList<>(), new ArrayList<>(), view::hidden);
+    for (SealedFile file : view.files()) {
+      if (file.times().overlaps(times)) {
+        reader
+            .storedType(file, series)
+            .ifPresent(type -> byType.computeIfAbsent(type, empty).files().add(file));
+      }
+    }
+    for (RegionView.Memory memory : view.memory()) {
+      PointBatch points = memory.points(series);
+      if (points != null) {
+        byType.computeIfAbsent(points.type(), empty).memory().add(memory);
+      }
+    }
+    return byType;
   }
 
   private record OneSeries(SeriesKey key, PointBatch batch) implements Memory {

@@ -310,6 +310,14 @@ public final class CatalogIndex {
     return places.containsKey(region) || pendingDrops.containsKey(region);
   }
 
+  /** Returns the nodes of one of the {@link #hosted} regions, or none for another region. */
+  public List<DataNodeLocation> replicas(UUID region) {
+    return place(region)
+        .or(() -> Optional.ofNullable(pendingDrops.get(region)).map(one -> place(one.getRegion())))
+        .map(Place::replicas)
+        .orElse(List.of());
+  }
+
   /** Where a region is; empty when the catalog does not have it. */
   public Optional<Place> place(UUID region) {
     return Optional.ofNullable(places.get(region));

@@ -18,10 +18,26 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.thrift.TException;
 
-/** Asks for the series that a pipe has quarantined, in order, and for its recorded losses. */
-public record QuarantineRequest(long pipeNumber) implements RegionRequest<List<QuarantinedRange>> {
+/**
+ * Asks for the series that a pipe has quarantined, in order, and for its recorded losses.
+ *
+ * @param sendsDeleted whether the times include the deleted points that a pipe without SyncDelOp
+ *     has yet to send
+ */
+public record QuarantineRequest(long pipeNumber, boolean sendsDeleted)
+    implements RegionRequest<List<QuarantinedRange>> {
   /** An answer has at most this many series that wait for room, and as many that have waited. */
   public static final int WAITING_SERIES_MAX = 10_000;
+
+  /** Asks for the times of the visible points. */
+  public QuarantineRequest(long pipeNumber) {
+    this(pipeNumber, false);
+  }
+
+  @Override
+  public boolean servesPipe() {
+    return true;
+  }
 
   @Override
   public List<QuarantinedRange> answer(LedRegion leader) throws StatusException {
@@ -30,7 +46,10 @@ public record QuarantineRequest(long pipeNumber) implements RegionRequest<List<Q
       List<QuarantinedRange> parts =
           new ArrayList<>(
               QuarantinedRange.of(
-                  listed(region.image().quarantine().of(pipeNumber)), view, leader.reader()));
+                  listed(region.image().quarantine().of(pipeNumber)),
+                  region.image().deletedUpTo(pipeNumber, !sendsDeleted),
+                  view,
+                  leader.reader()));
       region.image().unsentDrops().stream()
           .filter(drop -> drop.concerns(pipeNumber))
           .forEach(drop -> parts.add(QuarantinedRange.of(drop, region.database())));
@@ -60,7 +79,8 @@ public record QuarantineRequest(long pipeNumber) implements RegionRequest<List<Q
   public Reply<List<QuarantinedRange>> ask(DataNodeService.Iface node, String region)
       throws TException {
     RegionQuarantineResp answer =
-        node.regionQuarantine(new RegionQuarantineReq(region, pipeNumber));
+        node.regionQuarantine(
+            new RegionQuarantineReq(region, pipeNumber).setSendsDeleted(sendsDeleted));
     return new Reply<>(
         answer.getStatus(),
         () -> answer.getSeries().stream().map(QuarantineRequest::part).toList());

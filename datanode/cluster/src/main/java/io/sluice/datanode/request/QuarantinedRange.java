@@ -2,8 +2,8 @@ package io.sluice.datanode.request;
 
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
-import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.read.PartsView;
 import io.sluice.storage.read.RegionReader;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.read.ScanRequest;
@@ -15,7 +15,7 @@ import io.sluice.storage.region.UnsentDrop;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
+import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
 
 /**
@@ -59,32 +59,48 @@ public record QuarantinedRange(QuarantinedSeries series, TimeRange times) {
   /**
    * The entries of quarantined series; reads the first and the last row of each that has a
    * conflict. The others can be too many for that.
+   *
+   * @param deletedUpTo the pipe applies the deletions up to this log index
    */
   static List<QuarantinedRange> of(
-      Collection<QuarantinedSeries> held, RegionView view, RegionReader reader)
+      Collection<QuarantinedSeries> held, long deletedUpTo, RegionView view, RegionReader reader)
       throws StatusException {
     List<QuarantinedRange> parts = new ArrayList<>(held.size());
     for (QuarantinedSeries one : held) {
-      Optional<SeriesInfo> info = one.conflicted() ? view.series(one.key()) : Optional.empty();
-      parts.add(
-          new QuarantinedRange(one, info.isEmpty() ? null : times(one, info.get(), view, reader)));
+      TimeRange times =
+          one.conflicted()
+              ? times(one, one.deletedUpTo(deletedUpTo), view, reader)
+              : TimeRange.NONE;
+      parts.add(new QuarantinedRange(one, times.empty() ? null : times));
     }
     return parts;
   }
 
   private static TimeRange times(
-      QuarantinedSeries held, SeriesInfo info, RegionView view, RegionReader reader)
+      QuarantinedSeries held, long deletedUpTo, RegionView view, RegionReader reader)
       throws StatusException {
     long beforeEnd = held.held() ? ViewPart.EVERYTHING : held.rejoinIndex();
-    ViewPart part = ViewPart.ofRanges(view, held.sinceIndex(), beforeEnd);
-    Long first = outermost(part, info, false, reader);
-    return first == null ? null : new TimeRange(first, outermost(part, info, true, reader));
+    ViewPart omitted = ViewPart.ofRanges(view, held.sinceIndex(), beforeEnd);
+    List<RegionView.Hidden> deletions =
+        view.hidden(held.key()).stream().filter(one -> one.atIndex() <= deletedUpTo).toList();
+    var points = new PartsView(omitted.files(), omitted.memory(), key -> deletions);
+    TimeRange times = TimeRange.NONE;
+    for (var part : PartsView.byType(reader, points, held.key(), TimeRange.ALL).entrySet()) {
+      Long first = outermost(part.getValue(), held.key(), part.getKey(), false, reader);
+      if (first != null) {
+        times =
+            times.span(
+                new TimeRange(
+                    first, outermost(part.getValue(), held.key(), part.getKey(), true, reader)));
+      }
+    }
+    return times;
   }
 
-  private static Long outermost(ViewPart part, SeriesInfo info, boolean last, RegionReader reader)
+  private static Long outermost(
+      PartsView part, SeriesKey key, TSDataType type, boolean last, RegionReader reader)
       throws StatusException {
-    ScanRequest request =
-        new ScanRequest(List.of(info.key()), List.of(info.spec().type()), TimeRange.ALL, last, 1);
+    ScanRequest request = new ScanRequest(List.of(key), List.of(type), TimeRange.ALL, last, 1);
     try (RowBlocks rows = reader.scan(part, request)) {
       TsBlock block = rows.next();
       return block == null ? null : (Long) block.getTimeByIndex(0);

@@ -39,6 +39,11 @@ public interface RegionRequest<T> {
     return false;
   }
 
+  /** Whether it concerns only a pipe, so that the region of a dropped database answers it too. */
+  default boolean servesPipe() {
+    return false;
+  }
+
   /** The same request without expired rows, which {@code unexpired} removes from a scan. */
   default RegionRequest<T> unexpired(UnaryOperator<ScanRequest> unexpired) {
     return this;

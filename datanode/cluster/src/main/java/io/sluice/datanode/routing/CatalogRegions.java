@@ -89,6 +89,14 @@ public final class CatalogRegions implements ClusterRegions {
   }
 
   @Override
+  public Optional<RegionAccess> region(int number) {
+    return cache.index().hosted().stream()
+        .filter(info -> info.getId() == number)
+        .findFirst()
+        .map(info -> access.apply(UUID.fromString(info.getUuid())));
+  }
+
+  @Override
   public RegionAccess regionOf(String device) throws StatusException {
     return found(
             index ->

@@ -7,6 +7,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.ttl.ExpiryCutoffs;
 import java.util.List;
+import java.util.Optional;
 
 /** The databases and regions of the cluster, as of this node's copy of the catalog. Thread-safe. */
 public interface ClusterRegions {
@@ -24,6 +25,9 @@ public interface ClusterRegions {
 
   /** Regions of a database, in the order in which slots are assigned. */
   List<RegionAccess> regions(String database) throws StatusException;
+
+  /** Returns the region with this number, also if only pipes still need it. Ignores the TTL. */
+  Optional<RegionAccess> region(int number);
 
   /** The region of an existing device. */
   RegionAccess regionOf(String device) throws StatusException;

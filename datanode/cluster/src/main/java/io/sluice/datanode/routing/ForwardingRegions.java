@@ -7,6 +7,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.ttl.ExpiryCutoffs;
 import java.util.List;
+import java.util.Optional;
 
 /** A wrapper of the cluster's regions that changes how they are read; writes are forwarded. */
 public interface ForwardingRegions extends ClusterRegions {
@@ -39,6 +40,11 @@ public interface ForwardingRegions extends ClusterRegions {
   @Override
   default List<RegionAccess> regions(String database) throws StatusException {
     return regions().regions(database).stream().map(this::read).toList();
+  }
+
+  @Override
+  default Optional<RegionAccess> region(int number) {
+    return regions().region(number).map(this::read);
   }
 
   @Override

@@ -57,11 +57,11 @@ public final class LocalRegionCall implements RegionCall {
   CompletableFuture<ApplyResult> proposeLater(LogEntry entry, WriteId write) {
     // Checked first, so that a full disk creates no region.
     Optional<String> refusal = grows(entry) ? local.disk().refusal() : Optional.empty();
-    if (refusal.isPresent() && led(local.regions().look(id)).isPresent()) {
+    if (refusal.isPresent() && led(local.regions().look(id), false).isPresent()) {
       return CompletableFuture.completedFuture(
           new Unavailable(StatusCode.READ_ONLY, refusal.get()));
     }
-    return led()
+    return led(local.regions().use(id), servesPipe(entry))
         .map(region -> bounded(proposeAt(region, entry, write)))
         .orElseGet(() -> CompletableFuture.completedFuture(notHere()));
   }
@@ -114,7 +114,7 @@ public final class LocalRegionCall implements RegionCall {
     if (request.writes()) {
       requireLed();
     }
-    LocalRegion region = readable();
+    LocalRegion region = readable(request.servesPipe());
     if (request.writes()) {
       requireWritable(local);
     }
@@ -124,7 +124,7 @@ public final class LocalRegionCall implements RegionCall {
 
   @Override
   public RowBlocks scan(ScanRequest request) throws StatusException, ElsewhereException {
-    return local.reader().scan(readable().view(), request);
+    return local.reader().scan(readable(false).view(), request);
   }
 
   @Override
@@ -151,26 +151,27 @@ public final class LocalRegionCall implements RegionCall {
     return led().orElseThrow(this::elsewhere);
   }
 
-  /**
-   * The region if it is led here. Regions of dropped databases are left out, since they serve pipes
-   * only.
-   */
   private Optional<LocalRegion> led() {
-    return led(local.regions().use(id));
+    return led(local.regions().use(id), false);
   }
 
-  private static Optional<LocalRegion> led(Optional<LocalRegion> here) {
-    return here.filter(LocalRegion::leads).filter(region -> region.image().droppedIndex() == 0);
+  /** The region if it is led here. That of a dropped database serves pipes only. */
+  private static Optional<LocalRegion> led(Optional<LocalRegion> here, boolean forPipe) {
+    return here.filter(LocalRegion::leads).filter(region -> forPipe || !region.image().dropped());
+  }
+
+  private static boolean servesPipe(LogEntry entry) {
+    return entry instanceof LogEntry.Rejoin || entry instanceof LogEntry.DiscardDeleted;
   }
 
   /** Confirms the leadership before reading, since a deposed leader might return old data. */
-  private LocalRegion readable() throws ElsewhereException {
-    LocalRegion region = led(local.regions().look(id)).orElseThrow(this::elsewhere);
+  private LocalRegion readable(boolean forPipe) throws ElsewhereException {
+    LocalRegion region = led(local.regions().look(id), forPipe).orElseThrow(this::elsewhere);
     try {
       ApplyResult barrier = region.readBarrier().get(BARRIER_MS_MAX, TimeUnit.MILLISECONDS);
       if (barrier instanceof ApplyResult.Applied) {
         // Another node may have created it just now.
-        return led(local.regions().look(id)).orElseThrow(this::elsewhere);
+        return led(local.regions().look(id), forPipe).orElseThrow(this::elsewhere);
       }
     } catch (TimeoutException e) {
       LOG.warn(

@@ -173,7 +173,7 @@ public final class RegionRoutes implements AutoCloseable {
   }
 
   List<DataNodeLocation> replicas(UUID region) {
-    return catalog.index().place(region).map(CatalogIndex.Place::replicas).orElse(List.of());
+    return catalog.index().replicas(region);
   }
 
   Optional<DataNodeLocation> dataNode(int id) {

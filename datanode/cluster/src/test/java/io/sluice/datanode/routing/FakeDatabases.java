@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** The databases of a cluster with two DataNodes, in maps. Each database has two regions. */
@@ -142,6 +143,11 @@ public class FakeDatabases implements ClusterRegions {
   @Override
   public synchronized List<RegionAccess> regions(String database) {
     return List.copyOf(databases.get(database));
+  }
+
+  @Override
+  public synchronized Optional<RegionAccess> region(int number) {
+    return databases.values().stream().<RegionAccess>flatMap(List::stream).skip(number).findFirst();
   }
 
   @Override

@@ -127,7 +127,6 @@ public final class StatementNeeds {
               Need.of(Privilege.CREATE_PIPE).and(Need.of(Privilege.START_PIPE))),
           Map.entry(PipeStatement.ShowCreate.class, Need.of(Privilege.SHOW_PIPES)),
           Map.entry(PipeStatement.Start.class, Need.of(Privilege.START_PIPE)),
-          Map.entry(PipeStatement.RetryQuarantine.class, Need.of(Privilege.START_PIPE)),
           Map.entry(PipeStatement.Stop.class, Need.of(Privilege.STOP_PIPE)),
           Map.entry(PipeStatement.Drop.class, Need.of(Privilege.DROP_PIPE)),
           Map.entry(PipeStatement.Show.class, Need.of(Privilege.SHOW_PIPES)),
@@ -214,6 +213,9 @@ public final class StatementNeeds {
       return revert.dryRun()
           ? Need.of(Privilege.SHOW_PIPES)
           : ofSenderSettings(revert.attributes());
+    } else if (statement instanceof PipeStatement.RetryQuarantine retry) {
+      Need release = Need.of(Privilege.START_PIPE);
+      return retry.force() ? Need.of(Privilege.DROP_PIPE).and(release) : release;
     } else if (statement instanceof Insert insert) {
       return Need.writing(() -> series(insert.device(), insert.measurements()));
     } else if (statement instanceof Select select) {

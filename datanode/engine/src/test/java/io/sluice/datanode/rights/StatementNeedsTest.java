@@ -120,6 +120,7 @@ class StatementNeedsTest {
           "SHOW CREATE PIPE p | SHOW_PIPES",
           "START PIPE p | START_PIPE",
           "RETRY PIPE p QUARANTINE | START_PIPE",
+          "RETRY PIPE p QUARANTINE FORCE | DROP_PIPE",
           "STOP PIPE p | STOP_PIPE",
           "DROP PIPE p | DROP_PIPE",
           "SHOW PIPES | SHOW_PIPES",

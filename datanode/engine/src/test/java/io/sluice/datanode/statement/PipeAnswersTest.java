@@ -287,7 +287,11 @@ class PipeAnswersTest extends ExecutedStatements {
             |     0|  root.a|root.a.d.t|REJOINING|1970-01-01T00:00:01.000|         7|                   null|                   null|          types differ|
             """);
     run("RETRY PIPE p QUARANTINE");
-    assertThat(region.entries).hasAtLeastOneElementOfType(LogEntry.Rejoin.class);
+    assertThat(region.entries)
+        .hasAtLeastOneElementOfType(LogEntry.Rejoin.class)
+        .noneMatch(LogEntry.DiscardDeleted.class::isInstance);
+    run("RETRY PIPE p QUARANTINE FORCE");
+    assertThat(region.entries).hasAtLeastOneElementOfType(LogEntry.DiscardDeleted.class);
     region.answerNext(new ApplyResult.Unavailable(StatusCode.WRITE_REJECTED, "no leader"));
     refused(
         "RETRY PIPE p QUARANTINE",

@@ -19,10 +19,12 @@ import io.sluice.datanode.pipe.outgoing.DroppedSeries;
 import io.sluice.datanode.pipe.outgoing.PipeBaselines;
 import io.sluice.storage.region.SelectionStep;
 import io.sluice.storage.region.entry.LogEntry;
+import io.sluice.storage.region.image.Quarantine;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.sync.sender.SyncSender;
 import io.sluice.sync.sender.config.PipeSpec;
 import io.sluice.sync.sender.core.Health;
+import io.sluice.sync.sender.report.Shipped;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -31,7 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -331,8 +332,19 @@ public final class PipeTableHolder implements PipeControl {
   }
 
   @Override
-  public List<Long> past(UUID region, long index) {
-    return sender.past(region, index);
+  public List<Long> past(LocalRegion region, long index) {
+    List<Shipped> progress = sender.shipped(region.id());
+    List<Long> past = new ArrayList<>(sender.past(region.id(), index));
+    // Read the positions first: a series is quarantined before the position passes its points.
+    Quarantine omitted = region.image().quarantine();
+    progress.stream()
+        .filter(
+            pipe ->
+                !pipe.deletions()
+                    && omitted.deliveredTo(pipe.pipeNumber(), pipe.position()) < index)
+        .map(Shipped::pipeNumber)
+        .forEach(past::remove);
+    return past;
   }
 
   @Override

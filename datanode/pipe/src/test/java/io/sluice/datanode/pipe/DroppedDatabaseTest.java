@@ -20,15 +20,22 @@ import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.internal.server.InternalService;
+import io.sluice.datanode.request.QuarantineRequest;
+import io.sluice.datanode.request.QuarantinedRange;
+import io.sluice.datanode.routing.RegionAccess;
+import io.sluice.storage.region.Writes;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.replica.LocalRegion;
+import io.sluice.sync.sender.report.FeedReport;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Stream;
+import org.apache.tsfile.enums.TSDataType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -218,6 +225,50 @@ class DroppedDatabaseTest extends ConnectedClusters {
     awaitGone();
     all.putAll(now);
     awaitAtCloud(deletions ? now : all);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aSeriesThatIsRejectedAfterTheDropKeepsItsRegionUntilItIsSentOrGivenUp(boolean givenUp)
+      throws Exception {
+    syncDeletions = false;
+    String device = "root.vehicle.clash";
+    cloud.write(
+        new LogEntry.CreateSeries(
+            List.of(Writes.series(device, "level", TSDataType.BOOLEAN)), false),
+        device);
+    operate(PipeOperation.CREATE, 1);
+    write(1_000);
+    Map<String, String> expected = new HashMap<>(edge.points());
+    edge.write(row(device, "level", 1, 7), device);
+    UUID id = edge.clusterRegions.regionOf(device).id();
+    drop("root.vehicle", 1L);
+    operate(PipeOperation.START, 1);
+
+    awaitAtCloud(expected);
+    await()
+        .atMost(PATIENCE)
+        .until(() -> edge.pipes().reports().stream().allMatch(FeedReport::caughtUp));
+    settle();
+    assertThat(kept()).isEqualTo(1);
+    RegionAccess region =
+        edge.clusterRegions
+            .region(pendingDrops(edge.clusterRegions.catalog()).get(0).getRegion().getId())
+            .orElseThrow();
+    assertThat(region.id()).isEqualTo(id);
+    assertThat(region.ask(new QuarantineRequest(1, true)))
+        .extracting(QuarantinedRange::times)
+        .containsExactly(new TimeRange(1, 1));
+
+    if (givenUp) {
+      region.propose(new LogEntry.DiscardDeleted(1)).join();
+    } else {
+      cloud.write(new LogEntry.DeleteSeries(List.of(PathPattern.parse(device + ".level"))), device);
+      region.propose(new LogEntry.Rejoin(1)).join();
+      expected.put(device + ".level 1", "7");
+    }
+    awaitGone();
+    assertThat(cloud.points()).isEqualTo(expected);
   }
 
   @Test

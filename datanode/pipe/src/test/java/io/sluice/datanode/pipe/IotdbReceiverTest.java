@@ -6,13 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.credential.PasswordKey;
+import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.FeedDetails;
 import io.sluice.common.rpc.PipeOperation;
 import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.common.time.TimeRange;
+import io.sluice.storage.region.entry.LogEntry;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.awaitility.core.ThrowingRunnable;
@@ -213,6 +216,21 @@ class IotdbReceiverTest extends SelectingClusters {
     iotdb.types.clear();
     edge.retry(1);
     awaitSameAsEdge();
+  }
+
+  @Test
+  void releasesTheDeletedPointsOfAQuarantinedSeries() throws Exception {
+    syncDeletions = false;
+    iotdb.types.put(DEVICE + ".a", "INT32");
+    write(edge, "a b", 1.5, 1);
+    run(1);
+    awaitCaughtUp();
+    edge.write(new LogEntry.DeleteSeries(List.of(PathPattern.parse(DEVICE + ".a"))), DEVICE);
+
+    iotdb.types.clear();
+    edge.retry(1);
+    soon(() -> assertThat(iotdb.store.points()).containsOnlyKeys(DEVICE + ".a 1", DEVICE + ".b 1"));
+    awaitCaughtUp();
   }
 
   @Test

@@ -107,7 +107,7 @@ class SelectionTest extends SelectingClusters {
         .atMost(PATIENCE)
         .untilAsserted(() -> assertThat(edge.pipes().floors().of(lab.id())).hasValue(List.of()));
     assertThat(edge.pipes().floors().of(line(edge).id()).orElseThrow()).hasSize(1);
-    assertThat(edge.pipes().control().past(lab.id(), lab.durableIndex())).containsExactly(1L);
+    assertThat(edge.pipes().control().past(lab, lab.durableIndex())).containsExactly(1L);
 
     operate(PipeOperation.START, 1);
     assertAtCloud("temp 1");

@@ -339,13 +339,9 @@ final class SyncTruth {
     return edge.deletions ? touched(entry) : touched(Entry.of(entry.points()));
   }
 
-  /**
-   * Without SyncDelOp what is deleted may have been sent before, or have gone in a compaction. A
-   * series that rejoins is sent as it stands then.
-   */
+  /** The simulated compaction can remove deleted points that a pipe without SyncDelOp lacks. */
   private boolean mayBeEither(Place place) {
-    boolean goneUnsent = compacted || edge.world.faults.containsKey(SyncFault.SERIES_RETRIED);
-    return !edge.deletions && goneUnsent && !edge.region().state(true).containsKey(place);
+    return !edge.deletions && compacted && !edge.region().state(true).containsKey(place);
   }
 
   /** Whether the sender has written a later value. A gap or a repeat then omits this one. */

@@ -254,8 +254,9 @@ public final class CompactionPlan {
   private enum Zone {
     RECEIVED,
     /**
-     * Received, but not yet in a backup of the receiver. A merge would make older points wait for
-     * newer ones.
+     * Passed, but the pipe may read it again with its deleted points: for a receiver whose backup
+     * lacks it, for a quarantined series or for an added history. A merge would make older points
+     * wait for newer ones.
      */
     KEPT,
     BEGUN,
@@ -264,7 +265,8 @@ public final class CompactionPlan {
 
   private static Zone zone(PipeFloor floor, SealedFile file) {
     if (file.end() <= floor.position()) {
-      return file.end() <= floor.backedUpTo() ? Zone.RECEIVED : Zone.KEPT;
+      boolean owesDeleted = !floor.deletions() && file.end() > floor.deliveredTo();
+      return file.end() > floor.backedUpTo() || owesDeleted ? Zone.KEPT : Zone.RECEIVED;
     }
     // A pipe that streams may be inside a file's range.
     return Math.min(file.end(), file.start() + 1) <= floor.begunTo() ? Zone.BEGUN : Zone.AHEAD;

@@ -67,6 +67,7 @@ final class EntryBodyReader {
   static final int FREE_POINTS = 95;
   static final int AWAIT_ROOM = 96;
   static final int ADMIT_SERIES = 97;
+  static final int DISCARD_DELETED = 98;
 
   private EntryBodyReader() {}
 
@@ -143,6 +144,8 @@ final class EntryBodyReader {
             pipeNumber, sinceIndex, atMs, EntryFields.readConflicts(in));
       case REJOIN:
         return new LogEntry.Rejoin(in.getLong());
+      case DISCARD_DELETED:
+        return new LogEntry.DiscardDeleted(in.getLong());
       case AWAIT_ROOM:
         return new LogEntry.AwaitRoom(
             in.getLong(), in.getLong(), in.getLong(), EntryFields.readKeys(in));

@@ -431,6 +431,12 @@ public sealed interface LogEntry {
   record Rejoin(long pipeNumber) implements LogEntry {}
 
   /**
+   * RETRY PIPE ... QUARANTINE FORCE: releases the series as {@link Rejoin} does, and gives up those
+   * of their points that were deleted before this entry.
+   */
+  record DiscardDeleted(long pipeNumber) implements LogEntry {}
+
+  /**
    * Omits series for which the pipe's receiver has no room, as {@link QuarantineSeries} does, but
    * without a limit on their number.
    */

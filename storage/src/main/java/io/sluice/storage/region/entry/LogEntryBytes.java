@@ -222,6 +222,8 @@ public final class LogEntryBytes {
       return EntryBodyReader.HOLD_BACK;
     } else if (entry instanceof Rejoin) {
       return EntryBodyReader.REJOIN;
+    } else if (entry instanceof LogEntry.DiscardDeleted) {
+      return EntryBodyReader.DISCARD_DELETED;
     } else if (entry instanceof LogEntry.AwaitRoom) {
       return EntryBodyReader.AWAIT_ROOM;
     } else if (entry instanceof LogEntry.AdmitSeries) {
@@ -345,6 +347,8 @@ public final class LogEntryBytes {
       EntryFields.writeConflicts(out, hold.series());
     } else if (entry instanceof Rejoin rejoin) {
       out.writeLong(rejoin.pipeNumber());
+    } else if (entry instanceof LogEntry.DiscardDeleted discard) {
+      out.writeLong(discard.pipeNumber());
     } else if (entry instanceof LogEntry.AwaitRoom wait) {
       out.writeLong(wait.pipeNumber());
       out.writeLong(wait.sinceIndex());

@@ -105,6 +105,8 @@ public final class EntryRules {
       return QuarantineRules.quarantine(image, index, hold);
     } else if (entry instanceof Rejoin rejoin) {
       return QuarantineRules.rejoin(image, index, rejoin.pipeNumber());
+    } else if (entry instanceof LogEntry.DiscardDeleted discard) {
+      return QuarantineRules.discardDeleted(image, index, discard.pipeNumber());
     } else if (entry instanceof LogEntry.AwaitRoom wait) {
       return QuarantineRules.awaitRoom(image, index, wait);
     } else if (entry instanceof LogEntry.AdmitSeries admit) {

@@ -30,7 +30,7 @@ public final class OmittedSeries {
   // Estimates of the heap. The names are shared with the schema or with its deletions.
   private static final int DEVICE_BYTES = 96;
   private static final int SERIES_BYTES = 8;
-  private static final int STATE_BYTES = 72;
+  private static final int STATE_BYTES = 80;
 
   private static final long HELD = 0;
 
@@ -38,14 +38,19 @@ public final class OmittedSeries {
   private final Totals totals;
 
   /** A {@link QuarantinedSeries} without its key. */
-  record State(long sinceIndex, long rejoinIndex, long sinceMs, String reason) {
+  record State(long sinceIndex, long rejoinIndex, long sinceMs, String reason, long discardedTo) {
     State(QuarantinedSeries one) {
-      this(one.sinceIndex(), one.rejoinIndex(), one.sinceMs(), one.reason());
+      this(one.sinceIndex(), one.rejoinIndex(), one.sinceMs(), one.reason(), one.discardedTo());
     }
 
     QuarantinedSeries of(String device, String measurement) {
       return new QuarantinedSeries(
-          new SeriesKey(device, measurement), sinceIndex, rejoinIndex, sinceMs, reason);
+          new SeriesKey(device, measurement),
+          sinceIndex,
+          rejoinIndex,
+          sinceMs,
+          reason,
+          discardedTo);
     }
   }
 
@@ -57,6 +62,9 @@ public final class OmittedSeries {
     /** The number of series by their index of release, and then by their first omitted index. */
     PersistentMap<Long, PersistentMap<Long, Integer>> counts = PersistentMap.empty();
 
+    /** The number of series by the index up to which their deleted points were given up. */
+    PersistentMap<Long, Integer> discards = PersistentMap.empty();
+
     int states;
     int series;
     int held;
@@ -66,6 +74,7 @@ public final class OmittedSeries {
     Totals copy() {
       var copy = new Totals();
       copy.counts = counts;
+      copy.discards = discards;
       copy.states = states;
       copy.series = series;
       copy.held = held;
@@ -85,6 +94,14 @@ public final class OmittedSeries {
           group.isEmpty()
               ? counts.without(state.rejoinIndex)
               : counts.with(state.rejoinIndex, group);
+
+      if (state.discardedTo > 0) {
+        int left = discards.getOrDefault(state.discardedTo, 0) + change;
+        discards =
+            left == 0
+                ? discards.without(state.discardedTo)
+                : discards.with(state.discardedTo, left);
+      }
 
       boolean conflict = !state.reason.equals(QuarantinedSeries.NO_ROOM);
       series += change;
@@ -202,6 +219,11 @@ public final class OmittedSeries {
         .from(HELD + 1)
         .forEach(one -> releases.put(one.getKey(), firstOf(one.getValue())));
     return releases;
+  }
+
+  /** Returns the indexes up to which the deleted points of some series were given up. */
+  Stream<Long> discardIndexes() {
+    return totals.discards.keySet().stream();
   }
 
   /** Returns whether any series was released after an index. */

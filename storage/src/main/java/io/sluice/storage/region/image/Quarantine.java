@@ -13,6 +13,7 @@ import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The series of one region that pipes have quarantined, and the rows that they send again, by pipe
@@ -79,9 +80,18 @@ public final class Quarantine {
     return indexes;
   }
 
-  /** Returns the index of each pipe's first switch, at which it may have added this database. */
-  List<Long> firstSelectionSwitches() {
-    return selectionSteps.values().stream().map(steps -> steps.get(0).index()).toList();
+  /**
+   * Returns the indexes up to which a pipe without SyncDelOp applies deletions to some points: its
+   * changes of the selection, and the releases that have given up deleted points.
+   */
+  List<Long> deletionBounds() {
+    return Stream.concat(
+            selectionSteps.values().stream()
+                .flatMap(List::stream)
+                .filter(SelectionStep::isSwitch)
+                .map(SelectionStep::index),
+            byPipe.values().stream().flatMap(OmittedSeries::discardIndexes))
+        .toList();
   }
 
   /**

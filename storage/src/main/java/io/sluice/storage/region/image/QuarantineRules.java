@@ -67,11 +67,16 @@ final class QuarantineRules {
         Math.min(sinceIndex, known.map(QuarantinedSeries::sinceIndex).orElse(sinceIndex)),
         0,
         known.filter(QuarantinedSeries::held).map(QuarantinedSeries::sinceMs).orElse(atMs),
-        reason);
+        reason,
+        known.map(QuarantinedSeries::discardedTo).orElse(0L));
   }
 
   static Decision rejoin(RegionImage image, long index, long pipeNumber) {
-    return release(index, pipeNumber, image.quarantine().of(pipeNumber).held());
+    return release(index, pipeNumber, image.quarantine().of(pipeNumber).held(), 0);
+  }
+
+  static Decision discardDeleted(RegionImage image, long index, long pipeNumber) {
+    return release(index, pipeNumber, image.quarantine().of(pipeNumber).held(), index);
   }
 
   static Decision admit(RegionImage image, long index, LogEntry.AdmitSeries admit) {
@@ -81,18 +86,25 @@ final class QuarantineRules {
         admit.pipeNumber(),
         admit.series().stream()
             .flatMap(key -> omitted.find(key).stream())
-            .filter(QuarantinedSeries::waits));
+            .filter(QuarantinedSeries::waits),
+        0);
   }
 
   /** Seals all rows first, so that no range lies across the index. */
-  private static Decision release(long index, long pipeNumber, Stream<QuarantinedSeries> held) {
+  private static Decision release(
+      long index, long pipeNumber, Stream<QuarantinedSeries> held, long discardedTo) {
     List<Change> changes =
         Change.SeriesQuarantined.inParts(
             pipeNumber,
             held.map(
                 one ->
                     new QuarantinedSeries(
-                        one.key(), one.sinceIndex(), index, one.sinceMs(), one.reason())));
+                        one.key(),
+                        one.sinceIndex(),
+                        index,
+                        one.sinceMs(),
+                        one.reason(),
+                        Math.max(one.discardedTo(), discardedTo))));
     var applied = new ApplyResult.Applied(index);
     return changes.isEmpty()
         ? Decision.answer(applied)

@@ -256,6 +256,17 @@ public record RegionImage(
         || quarantine.pipes().contains(pipeNumber);
   }
 
+  /**
+   * Returns the index up to which a pipe is known to apply deletions to the points that it sends.
+   *
+   * @param deletions whether the pipe has SyncDelOp
+   */
+  public long deletedUpTo(long pipeNumber, boolean deletions) {
+    return deletions
+        ? Long.MAX_VALUE
+        : baselines.getOrDefault(pipeNumber, Baseline.NONE).certainIndex();
+  }
+
   /** Returns the log index of the newest deletion, or 0. */
   public long lastDeletion() {
     return hidden.lastIndex();
@@ -270,7 +281,8 @@ public record RegionImage(
         one.sinceIndex(),
         one.rejoinIndex(),
         one.sinceMs(),
-        one.reason());
+        one.reason(),
+        one.discardedTo());
   }
 
   private DeviceSchema extended(Change.SeriesAdded added) {
@@ -410,7 +422,7 @@ public record RegionImage(
   }
 
   private RegionImage withDeletions(List<Change.PointsHidden> ofDevice) {
-    List<Long> bounds = new ArrayList<>(quarantine.firstSelectionSwitches());
+    List<Long> bounds = new ArrayList<>(quarantine.deletionBounds());
     baselines.values().forEach(baseline -> bounds.add(baseline.certainIndex()));
     bounds.addAll(orders.deletionBounds());
     Tombstones now = hidden.with(ofDevice, bounds);

@@ -79,7 +79,7 @@ final class ManifestBase {
     if (!image.orders().equals(FileOrders.NONE)) {
       changes.add(new Change.OrdersSet(image.orders()));
     }
-    // Baselines, selection steps and orders decide which deletions replace older ones.
+    // Baselines, quarantines, selection steps and orders decide which deletions replace older ones.
     changes.addAll(image.hidden().asChanges());
     if (!image.writes().equals(AppliedWrites.NONE)) {
       changes.add(new Change.WritesApplied(image.writes()));

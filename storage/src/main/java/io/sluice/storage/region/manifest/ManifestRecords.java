@@ -72,6 +72,7 @@ final class ManifestRecords {
   private static final int DEFERRALS_WITH_HISTORY_SET = 92;
   private static final int DELETION_WITH_EFFECT = 93;
   private static final int REMOVALS_RECORDED = 94;
+  private static final int SERIES_HELD_WITH_DISCARDS = 98;
 
   private ManifestRecords() {}
 
@@ -146,9 +147,10 @@ final class ManifestRecords {
       out.writeLong(leader.firstIndex());
       out.writeLong(leader.number());
     } else if (change instanceof Change.SeriesQuarantined held) {
-      out.writeByte(SERIES_HELD);
+      boolean discards = held.series().stream().anyMatch(one -> one.discardedTo() > 0);
+      out.writeByte(discards ? SERIES_HELD_WITH_DISCARDS : SERIES_HELD);
       out.writeLong(held.pipeNumber());
-      writeHeld(out, held.series());
+      writeHeld(out, held.series(), discards);
     } else if (change instanceof Change.ResendAsked asked) {
       out.writeByte(RESEND_ASKED);
       out.writeLong(asked.pipeNumber());
@@ -269,8 +271,9 @@ final class ManifestRecords {
         long first = in.getLong();
         return new Change.LeaderBegan(first, in.getLong());
       case SERIES_HELD:
-        long pipeNumber = in.getLong();
-        return new Change.SeriesQuarantined(pipeNumber, readHeld(in));
+        return new Change.SeriesQuarantined(in.getLong(), readHeld(in, false));
+      case SERIES_HELD_WITH_DISCARDS:
+        return new Change.SeriesQuarantined(in.getLong(), readHeld(in, true));
       case RESEND_ASKED:
         long sentBy = in.getLong();
         long resendIndex = in.getLong();
@@ -374,8 +377,8 @@ final class ManifestRecords {
         device, measurements, new Hidden(range, atIndex, route, series, marks, effect));
   }
 
-  private static void writeHeld(DataOutputStream out, List<QuarantinedSeries> series)
-      throws IOException {
+  private static void writeHeld(
+      DataOutputStream out, List<QuarantinedSeries> series, boolean discards) throws IOException {
     out.writeInt(series.size());
     for (QuarantinedSeries one : series) {
       EntryFields.writeText(out, one.key().device());
@@ -384,10 +387,13 @@ final class ManifestRecords {
       out.writeLong(one.rejoinIndex());
       out.writeLong(one.sinceMs());
       EntryFields.writeText(out, one.reason());
+      if (discards) {
+        out.writeLong(one.discardedTo());
+      }
     }
   }
 
-  private static List<QuarantinedSeries> readHeld(ByteBuffer in) {
+  private static List<QuarantinedSeries> readHeld(ByteBuffer in, boolean discards) {
     int count = EntryFields.readCount(in, 36);
     List<QuarantinedSeries> series = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
@@ -396,8 +402,9 @@ final class ManifestRecords {
       long sinceIndex = in.getLong();
       long rejoinIndex = in.getLong();
       long sinceMs = in.getLong();
-      series.add(
-          new QuarantinedSeries(key, sinceIndex, rejoinIndex, sinceMs, EntryFields.readText(in)));
+      String reason = EntryFields.readText(in);
+      long discardedTo = discards ? in.getLong() : 0;
+      series.add(new QuarantinedSeries(key, sinceIndex, rejoinIndex, sinceMs, reason, discardedTo));
     }
     return series;
   }

@@ -174,6 +174,7 @@ class LogEntryBytesTest {
         "HoldBack",
         new QuarantineSeries(3, 70, 1_000, List.of(new SeriesConflict("root.v.d0", "a", "INT32"))));
     all.put("Rejoin", new Rejoin(3));
+    all.put("DiscardDeleted", new LogEntry.DiscardDeleted(3));
     all.put(
         "LateDeletion",
         new LoadDeletion(

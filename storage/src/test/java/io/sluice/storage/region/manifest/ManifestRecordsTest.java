@@ -77,6 +77,7 @@ class ManifestRecordsTest {
         new Change.DeferralsSet(1, new Deferrals(List.of(), List.of(), 2)),
         new Change.LeaderBegan(1, 2),
         new Change.SeriesQuarantined(1, List.of(new QuarantinedSeries(KEY, 2, 3, 4, "type"))),
+        new Change.SeriesQuarantined(1, List.of(new QuarantinedSeries(KEY, 2, 3, 4, "type", 3))),
         new Change.ResendAsked(1, new Resend(2, List.of(new Resend.Part(DEVICE, TIMES)))),
         new Change.SelectionStepAdded(1, new SelectionStep(4, 2, 3, TIMES)),
         new Change.BaselineSet(1, new Baseline(4, 2, 3, 5, true)),

@@ -301,7 +301,7 @@ public final class IotdbFeed implements Feed {
     return new Shipped(
         pipe.number(),
         pipe.name(),
-        position,
+        region.completeTo(pipe.number(), position),
         position,
         position,
         pipe.syncDeletions(),
@@ -313,6 +313,7 @@ public final class IotdbFeed implements Feed {
   public FeedReport report() {
     boolean connected = connected();
     long position = connected ? delivery.sentTo() : delivery.position();
+    long completeTo = region.completeTo(pipe.number(), position);
     Backlog backlog = region.backlog(pipe.number(), position, 0);
     long lastDataIndex = region.lastDataIndex();
     synchronized (this) {
@@ -324,10 +325,10 @@ public final class IotdbFeed implements Feed {
           health(),
           link.sink(),
           connected,
-          position,
+          completeTo,
           lastDataIndex,
           acknowledgedAtMs,
-          connected && position >= lastDataIndex,
+          connected && completeTo >= lastDataIndex,
           caughtUpAtMs,
           backlog,
           rate.bytesPerSecond(clock.nowMs()),

@@ -156,8 +156,10 @@ final class RegionDelivery {
   }
 
   private Outcome sendRows(IotdbSession session) throws IOException {
+    // Only files move the position, so the slices of a history would pile up ahead of it.
+    boolean sendsHistory = region.completeTo(pipe.number(), position) < position;
     Optional<ReadyRange> next =
-        position >= filesUpTo && clock.nowMs() >= rowsFromMs
+        position >= filesUpTo && !sendsHistory && clock.nowMs() >= rowsFromMs
             ? region.openNextAfter(
                 sentTo, wanted(Optional.of(new RowBounds(List.of(), CHANGESET_POINTS, 0))))
             : Optional.empty();

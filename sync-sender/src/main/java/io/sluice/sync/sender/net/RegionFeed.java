@@ -606,7 +606,8 @@ public final class RegionFeed implements Feed {
 
   private void admitOnWorker(FeedEffect.AdmitWaiting admit) {
     try {
-      region.admitWaiting(pipe.number(), pipe.scope(), admit.position(), admit.room());
+      region.admitWaiting(
+          pipe.number(), pipe.scope(), pipe.syncDeletions(), admit.position(), admit.room());
       onLoop(this::countQuarantine);
     } catch (IOException e) {
       LOG.warn("pipe {} {}: waiting series cannot be released yet", pipe.name(), region.id(), e);

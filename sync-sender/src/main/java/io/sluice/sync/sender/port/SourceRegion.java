@@ -124,10 +124,12 @@ public interface SourceRegion {
   /**
    * Releases the waiting series that fit.
    *
+   * @param deletions whether the pipe has SyncDelOp
    * @param position what the receiver had applied before it measured the room
    * @throws IOException if that may not have been recorded
    */
-  default void admitWaiting(long pipeNumber, PipeScope scope, long position, SeriesRoom room)
+  default void admitWaiting(
+      long pipeNumber, PipeScope scope, boolean deletions, long position, SeriesRoom room)
       throws IOException {}
 
   /** Returns whether a receiver at this position has yet to get released series. Not blocking. */

@@ -50,7 +50,7 @@ final class DroppedRegions {
       region.sealSoon();
     }
     long dropIndex = region.image().droppedIndex();
-    List<Long> passed = pipes.past(id, dropIndex);
+    List<Long> passed = pipes.past(region, dropIndex);
     Map<Long, ByteBuffer> contents = new HashMap<>();
     for (long pipe : passed) {
       pipes.dropContent(region, pipe).ifPresent(content -> contents.put(pipe, content));

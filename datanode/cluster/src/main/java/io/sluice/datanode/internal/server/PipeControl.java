@@ -10,7 +10,6 @@ import io.sluice.storage.region.replica.LocalRegion;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 
 /**
  * This node's senders, as the ConfigNode commands them. Thread-safe; no call waits for a sender.
@@ -42,7 +41,7 @@ public interface PipeControl {
   PipeReport generalReport(long pipeNumber);
 
   /** Pipes whose receivers have all of a region up to {@code index}, by what is known here. */
-  List<Long> past(UUID region, long index);
+  List<Long> past(LocalRegion region, long index);
 
   /** Returns the content with which a pipe can repeat a region's drop; empty if there is none. */
   Optional<ByteBuffer> dropContent(LocalRegion dropped, long pipeNumber);

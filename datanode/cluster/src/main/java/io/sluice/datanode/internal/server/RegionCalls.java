@@ -231,7 +231,9 @@ abstract class RegionCalls implements DataNodeService.Iface, AutoCloseable {
         "Quarantine",
         () ->
             QuarantineRequest.toWire(
-                ask(req.getRegion(), new QuarantineRequest(req.getPipeNumber()))),
+                ask(
+                    req.getRegion(),
+                    new QuarantineRequest(req.getPipeNumber(), req.isSendsDeleted()))),
         RegionQuarantineResp::new);
   }
 

@@ -12,7 +12,6 @@ import io.sluice.storage.region.replica.LocalRegion;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Remembers what it was told. */
@@ -57,7 +56,7 @@ public final class FakePipeControl implements PipeControl {
   }
 
   @Override
-  public List<Long> past(UUID region, long index) {
+  public List<Long> past(LocalRegion region, long index) {
     return past;
   }
 

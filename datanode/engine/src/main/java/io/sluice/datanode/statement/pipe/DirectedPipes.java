@@ -119,7 +119,7 @@ public final class DirectedPipes {
 
   /** Carries out RETRY SENDERS, and returns its result. */
   public String release(PipeInfo pipe) throws StatusException {
-    int released = new PipeQuarantine(regions).retry(pipe.getName());
+    int released = new PipeQuarantine(regions).retry(pipe.getName(), /* discardsDeleted= */ false);
     return released == 0
         ? "No series was quarantined."
         : "%d series released. Those that the receiver refuses again return to the quarantine."

@@ -6,13 +6,9 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.ShownTime;
 import io.sluice.common.time.TimeBase;
-import io.sluice.datanode.request.QuarantineRequest;
 import io.sluice.datanode.request.QuarantinedRange;
 import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
-import io.sluice.datanode.routing.RegionAccess;
-import io.sluice.storage.region.ApplyResult;
-import io.sluice.storage.region.entry.LogEntry;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -32,7 +28,7 @@ final class PipeQuarantine {
   }
 
   StatementResult show(String name, ZoneId zone) throws StatusException {
-    PipeDetailsResp pipe = regions.pipe(name);
+    PipeDetailsResp pipe = regions.withDropped(name);
     ResultTable table =
         new ResultTable()
             .columns(TSDataType.INT32, "Region")
@@ -43,7 +39,7 @@ final class PipeQuarantine {
       if (detail.isSetFeed() && detail.getFeed().isDatabaseRefused()) {
         table.row(wholeDatabase(detail));
       }
-      for (QuarantinedRange part : held(detail, pipe.getPipe().getNumber())) {
+      for (QuarantinedRange part : regions.quarantine(pipe.getPipe(), detail).list()) {
         if (!rejoined(part, detail)) {
           table.row(row(detail, part, regions.timeBase(zone)));
         }
@@ -101,21 +97,24 @@ final class PipeQuarantine {
 
   /**
    * Releases the quarantined series, and returns their number. The error names unreachable regions.
+   *
+   * @param discardsDeleted whether their deleted points are given up
    */
-  int retry(String name) throws StatusException {
-    PipeDetailsResp pipe = regions.pipe(name);
-    long number = pipe.getPipe().getNumber();
+  int retry(String name, boolean discardsDeleted) throws StatusException {
+    PipeDetailsResp pipe = regions.withDropped(name);
+
     List<String> untold = new ArrayList<>();
     Set<String> released = new HashSet<>();
     for (PipeDetail detail : pipe.getDetails()) {
+      RegionQuarantine region = regions.quarantine(pipe.getPipe(), detail);
       try {
         List<String> series =
-            held(detail, number).stream()
+            region.list().stream()
                 .filter(part -> part.series().held())
                 .map(part -> part.series().key().path())
                 .toList();
         if (!series.isEmpty()) {
-          rejoin(regions.access(detail), number);
+          region.release(discardsDeleted);
           released.addAll(series);
         }
       } catch (StatusException e) {
@@ -129,23 +128,5 @@ final class PipeQuarantine {
               + String.join("; ", untold));
     }
     return released.size();
-  }
-
-  private static void rejoin(RegionAccess region, long pipeNumber) throws StatusException {
-    ApplyResult result = region.propose(new LogEntry.Rejoin(pipeNumber)).join();
-    if (result instanceof ApplyResult.Refused refused) {
-      throw new StatusException(refused.code(), refused.message());
-    }
-    if (result instanceof ApplyResult.Unavailable unavailable) {
-      throw new StatusException(unavailable.code(), unavailable.message());
-    }
-    if (!(result instanceof ApplyResult.Applied)) {
-      throw new StatusException(
-          StatusCode.INTERNAL_ERROR, "the region answered a write like a pipe's piece");
-    }
-  }
-
-  private List<QuarantinedRange> held(PipeDetail detail, long pipeNumber) throws StatusException {
-    return regions.access(detail).ask(new QuarantineRequest(pipeNumber));
   }
 }

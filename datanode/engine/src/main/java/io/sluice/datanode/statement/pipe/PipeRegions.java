@@ -1,7 +1,9 @@
 package io.sluice.datanode.statement.pipe;
 
+import io.sluice.common.feature.Feature;
 import io.sluice.common.rpc.PipeDetail;
 import io.sluice.common.rpc.PipeDetailsResp;
+import io.sluice.common.rpc.PipeInfo;
 import io.sluice.common.rpc.ReceivedPipe;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
@@ -27,8 +29,7 @@ public final class PipeRegions {
   }
 
   /**
-   * The pipe and its regions, without those of dropped databases, which only the pipe itself can
-   * access.
+   * The pipe and its regions, without those of dropped databases, whose points cannot be read.
    *
    * @throws StatusException when there is no such pipe
    */
@@ -37,6 +38,23 @@ public final class PipeRegions {
     RemoteFailure.check(answer.getStatus());
     return answer.setDetails(
         answer.getDetails().stream().filter(detail -> !detail.isDropped()).toList());
+  }
+
+  /**
+   * Returns the pipe and the regions that can have a quarantine. These include the regions of
+   * dropped databases, unless a node is too old to answer for them.
+   */
+  PipeDetailsResp withDropped(String name) throws StatusException {
+    if (!regions.features().supports(Feature.DISCARDED_POINTS)) {
+      return pipe(name);
+    }
+    PipeDetailsResp answer = details(name);
+    RemoteFailure.check(answer.getStatus());
+    return answer;
+  }
+
+  RegionQuarantine quarantine(PipeInfo pipe, PipeDetail detail) {
+    return new RegionQuarantine(regions, pipe, detail);
   }
 
   /**
@@ -66,16 +84,17 @@ public final class PipeRegions {
   }
 
   RegionAccess access(PipeDetail detail) throws StatusException {
-    return access(regions, detail);
-  }
 
-  static RegionAccess access(ClusterRegions regions, PipeDetail detail) throws StatusException {
     for (RegionAccess region : regions.regions(detail.getDatabase())) {
       if (region.id().equals(id(regions, detail.getRegion()))) {
         return region;
       }
     }
-    throw new StatusException(
+    throw unknown(detail);
+  }
+
+  static StatusException unknown(PipeDetail detail) {
+    return new StatusException(
         StatusCode.PIPE_ERROR,
         "This DataNode does not know region " + detail.getRegion() + " yet. Try again.");
   }

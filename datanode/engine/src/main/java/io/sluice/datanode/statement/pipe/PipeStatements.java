@@ -119,7 +119,10 @@ public final class PipeStatements {
       return quarantine.show(held.name(), zone);
     }
     if (statement instanceof PipeStatement.RetryQuarantine retry) {
-      quarantine.retry(retry.name());
+      if (retry.force()) {
+        features.get().require(Feature.DISCARDED_POINTS);
+      }
+      quarantine.retry(retry.name(), retry.force());
       return new StatementResult.Done();
     }
     if (statement instanceof PipeStatement.CreateIfAbsent conditional) {

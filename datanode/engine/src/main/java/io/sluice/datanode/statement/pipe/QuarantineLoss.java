@@ -1,6 +1,5 @@
 package io.sluice.datanode.statement.pipe;
 
-import io.sluice.common.rpc.PipeDetail;
 import io.sluice.common.rpc.PipeDetailsResp;
 import io.sluice.common.rpc.PipeInfo;
 import io.sluice.common.rpc.PipeStatus;
@@ -17,17 +16,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Keeps DELETE DATABASE from discarding points that a pipe has quarantined. */
-public record QuarantineLoss(ClusterRegions regions, ConfigNodeClient configNode) {
+/** The quarantined points that one DELETE DATABASE discards, which it may do only with FORCE. */
+public final class QuarantineLoss {
+  private final List<RegionQuarantine> affected = new ArrayList<>();
+  private final List<String> findings = new ArrayList<>();
+
+  private QuarantineLoss() {}
+
   /**
    * Throws unless the databases are known to have no such points, or the user accepts their loss.
-   *
-   * @return the warning for the client, or an empty text if nothing is lost
    */
-  public String check(Set<String> databases, boolean force) throws StatusException {
-    String finding;
+  public static QuarantineLoss check(
+      ClusterRegions regions, ConfigNodeClient configNode, Set<String> databases, boolean force)
+      throws StatusException {
+    var loss = new QuarantineLoss();
     try {
-      finding = find(databases);
+      loss.find(regions, configNode, databases);
     } catch (StatusException e) {
       String cause = "Cannot tell whether a pipe has quarantined series: " + e.getMessage();
       if (!force) {
@@ -36,53 +40,82 @@ public record QuarantineLoss(ClusterRegions regions, ConfigNodeClient configNode
             cause + ". Nothing was deleted. Try again, or use DELETE DATABASE ... FORCE.",
             e);
       }
-      return cause;
+      loss.findings.add(cause + ".");
     }
-    if (finding.isEmpty()) {
-      return "";
-    } else if (!force) {
+    if (!force && !loss.findings.isEmpty()) {
       throw new StatusException(
           StatusCode.PIPE_ERROR,
-          finding
+          String.join(" ", loss.findings)
               + " Nothing was deleted. SHOW PIPE name QUARANTINE lists the causes, and RETRY PIPE name QUARANTINE sends the series. To discard them, use DELETE DATABASE ... FORCE.");
     }
-    return finding + " They were deleted.";
+    return loss;
   }
 
-  private String find(Set<String> databases) throws StatusException {
+  /**
+   * Gives up the points after their databases have been deleted. Otherwise the pipes would keep
+   * them.
+   *
+   * @return the warning for the client, or an empty text if nothing is lost
+   */
+  public String discard() {
+    String finding = String.join(" ", findings);
+    try {
+      for (RegionQuarantine region : affected) {
+        if (!region.pipe().isSyncDeletions()) {
+          region.release(/* discardsDeleted= */ true);
+        }
+      }
+    } catch (StatusException e) {
+      return "%s They stay on disk until you run RETRY PIPE name QUARANTINE FORCE. Cause: %s"
+          .formatted(finding, e.getMessage());
+    }
+    return affected.isEmpty() ? finding : finding + " They were deleted.";
+  }
+
+  private void find(ClusterRegions regions, ConfigNodeClient configNode, Set<String> databases)
+      throws StatusException {
     PipesResp pipes = configNode.call(node -> node.getPipes(""));
     RemoteFailure.check(pipes.getStatus());
-    List<String> sentences = new ArrayList<>();
     for (PipeView view : pipes.getPipes()) {
       PipeInfo pipe = view.getPipe();
-      List<String> series =
-          pipe.getStatus() == PipeStatus.DROP ? List.of() : unsent(pipe, databases);
-      if (!series.isEmpty()) {
-        sentences.add(
-            "Pipe %s has not sent %s%d quarantined series, such as %s."
-                .formatted(
-                    pipe.getName(),
-                    series.size() < QuarantineRequest.WAITING_SERIES_MAX ? "" : "at least ",
-                    series.size(),
-                    series.get(0)));
+      if (pipe.getStatus() != PipeStatus.DROP) {
+        PipeDetailsResp details = configNode.call(node -> node.getPipeDetails(pipe.getName()));
+        RemoteFailure.check(details.getStatus());
+        add(
+            pipe,
+            details.getDetails().stream()
+                .filter(detail -> !detail.isDropped() && databases.contains(detail.getDatabase()))
+                .map(detail -> new RegionQuarantine(regions, pipe, detail))
+                .toList());
       }
     }
-    return String.join(" ", sentences);
   }
 
-  private List<String> unsent(PipeInfo pipe, Set<String> databases) throws StatusException {
-    PipeDetailsResp details = configNode.call(node -> node.getPipeDetails(pipe.getName()));
-    RemoteFailure.check(details.getStatus());
-    List<String> paths = new ArrayList<>();
-    for (PipeDetail detail : details.getDetails()) {
-      if (!detail.isDropped() && databases.contains(detail.getDatabase())) {
-        PipeRegions.access(regions, detail).ask(new QuarantineRequest(pipe.getNumber())).stream()
-            .filter(part -> !part.dropped() && !PipeQuarantine.rejoined(part, detail))
-            .filter(QuarantineLoss::hasPoints)
-            .forEach(part -> paths.add(part.series().key().path()));
+  private void add(PipeInfo pipe, List<RegionQuarantine> regions) throws StatusException {
+    List<String> series = new ArrayList<>();
+    List<RegionQuarantine> found = new ArrayList<>();
+    for (RegionQuarantine region : regions) {
+      List<String> unsent =
+          region.list().stream()
+              .filter(part -> !part.dropped() && !PipeQuarantine.rejoined(part, region.detail()))
+              .filter(part -> !pipe.isSyncDeletions() || hasPoints(part))
+              .map(part -> part.series().key().path())
+              .toList();
+      if (!unsent.isEmpty()) {
+        found.add(region);
+        series.addAll(unsent);
       }
     }
-    return paths;
+    if (!series.isEmpty()) {
+      affected.addAll(found);
+      findings.add(
+          "Pipe %s has not sent %s%d quarantined series, such as %s."
+              .formatted(
+                  pipe.getName(),
+                  series.size() < QuarantineRequest.WAITING_SERIES_MAX ? "" : "at least ",
+                  series.size(),
+                  series.get(0)));
+    }
   }
 
   /** The times are known only for a series with a conflict. */

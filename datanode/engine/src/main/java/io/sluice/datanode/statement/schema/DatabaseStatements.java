@@ -239,9 +239,10 @@ public final class DatabaseStatements {
       }
       matching.forEach(database -> names.add(database.getName()));
     }
-    String warning = new QuarantineLoss(regions, configNode).check(names, force);
+    QuarantineLoss loss = QuarantineLoss.check(regions, configNode, names, force);
     try {
       RemoteFailure.check(configNode.call(node -> node.deleteDatabases(List.copyOf(names), force)));
+      String warning = loss.discard();
       if (!warning.isEmpty()) {
         LOG.warn("DELETE DATABASE {}: {}", names, warning);
       }

@@ -395,9 +395,10 @@ public final class RegionSource implements SourceRegion {
   }
 
   @Override
-  public void admitWaiting(long pipeNumber, PipeScope scope, long position, SeriesRoom room)
+  public void admitWaiting(
+      long pipeNumber, PipeScope scope, boolean deletions, long position, SeriesRoom room)
       throws IOException {
-    waiting.admit(pipeNumber, scope, position, room);
+    waiting.admit(pipeNumber, scope, deletions, position, room);
   }
 
   @Override

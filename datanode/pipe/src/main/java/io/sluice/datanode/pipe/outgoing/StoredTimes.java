@@ -3,18 +3,14 @@ package io.sluice.datanode.pipe.outgoing;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.ExactConversion;
-import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.read.PartsView;
 import io.sluice.storage.read.RegionReader;
 import io.sluice.storage.read.SeriesWalk;
 import io.sluice.storage.region.RegionView;
-import io.sluice.storage.region.SealedFile;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import org.apache.tsfile.enums.TSDataType;
 
 /**
@@ -28,23 +24,8 @@ final class StoredTimes implements AutoCloseable {
   StoredTimes(RegionReader reader, RegionView view, SeriesInfo series, TimeRange times)
       throws StatusException {
     this.type = series.spec().type();
-    Map<TSDataType, PartsView> byType = new EnumMap<>(TSDataType.class);
-    Function<TSDataType, PartsView> empty =
-        type -> new PartsView(new ArrayList<>(), new ArrayList<>(), view::hidden);
-    for (SealedFile file : view.files()) {
-      if (file.times().overlaps(times)) {
-        reader
-            .storedType(file, series.key())
-            .ifPresent(type -> byType.computeIfAbsent(type, empty).files().add(file));
-      }
-    }
-    for (RegionView.Memory memory : view.memory()) {
-      PointBatch points = memory.points(series.key());
-      if (points != null) {
-        byType.computeIfAbsent(points.type(), empty).memory().add(memory);
-      }
-    }
-    for (Map.Entry<TSDataType, PartsView> parts : byType.entrySet()) {
+    for (Map.Entry<TSDataType, PartsView> parts :
+        PartsView.byType(reader, view, series.key(), times).entrySet()) {
       walks.add(new SeriesWalk(reader, parts.getValue(), series.withType(parts.getKey()), times));
     }
   }

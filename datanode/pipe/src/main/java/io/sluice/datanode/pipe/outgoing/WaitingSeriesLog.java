@@ -123,8 +123,9 @@ final class WaitingSeriesLog {
   }
 
   /** See {@link SourceRegion#admitWaiting}. */
-  void admit(long pipeNumber, PipeScope scope, long position, SeriesRoom room) throws IOException {
-    List<SeriesKey> series = rules(pipeNumber, scope).admitted(room, position);
+  void admit(long pipeNumber, PipeScope scope, boolean deletions, long position, SeriesRoom room)
+      throws IOException {
+    List<SeriesKey> series = rules(pipeNumber, scope).admitted(room, position, deletions);
     if (!series.isEmpty()) {
       log.append(new LogEntry.AdmitSeries(pipeNumber, series));
     }

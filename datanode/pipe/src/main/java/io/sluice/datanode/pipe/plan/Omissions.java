@@ -4,6 +4,7 @@ import io.sluice.common.sync.Route;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.DeletedRanges;
 import io.sluice.storage.point.SeriesInfo;
+import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.RegionView.Hidden;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SealedFile;
@@ -12,27 +13,34 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * The points that a changeset leaves out of a file or of rows.
  *
- * @param deletedUpTo deletions up to this log index apply
- * @param unwanted by device, the times that a resend does not ask for
+ * @param deletedUpTo no deletion after this log index applies
+ * @param hidden returns the deletions that apply to a series
  */
 public record Omissions(
     PointFilter filter,
     long deletedUpTo,
     RegionImage image,
-    Map<String, List<TimeRange>> unwanted) {
+    Function<SeriesKey, List<Hidden>> hidden) {
 
-  /** Creates omissions that treat all devices alike. */
+  /** Creates omissions that apply the same deletions to all series. */
   public Omissions(PointFilter filter, long deletedUpTo, RegionImage image) {
-    this(filter, deletedUpTo, image, Map.of());
+    this(filter, deletedUpTo, image, key -> deletionsUpTo(image, key, deletedUpTo));
   }
 
-  /** Returns what the slices of a history omit: all but its visible points. */
-  static Omissions outside(Plan.History history, RegionImage image) {
+  static List<Hidden> deletionsUpTo(RegionImage image, SeriesKey series, long index) {
+    List<Hidden> all = image.hidden().get(series);
+    return all == null ? List.of() : all.stream().filter(one -> one.atIndex() <= index).toList();
+  }
+
+  /** Returns what the slices of a history omit: what it does not ask for, and deleted points. */
+  static Omissions outside(
+      Plan.History history, RegionImage image, Function<SeriesKey, List<Hidden>> deletions) {
     Map<String, List<TimeRange>> times = new HashMap<>();
     for (Resend.Part part : history.parts()) {
       times.computeIfAbsent(part.device(), device -> new ArrayList<>()).add(part.times());
@@ -42,7 +50,12 @@ public record Omissions(
         history.filter().only(key -> times.isEmpty() || times.containsKey(key.device())),
         Long.MAX_VALUE,
         image,
-        times);
+        key ->
+            Stream.concat(
+                    deletions.apply(key).stream(),
+                    times.getOrDefault(key.device(), List.of()).stream()
+                        .map(unwanted -> new Hidden(unwanted, Long.MAX_VALUE)))
+                .toList());
   }
 
   /** Returns the times to omit from a series in the range with this end and route. */
@@ -65,17 +78,7 @@ public record Omissions(
 
   /** Returns the deletions of a series that apply. */
   public List<Hidden> deletions(SeriesInfo series) {
-    List<Hidden> all = image.hidden().get(series.key());
-    if (all == null && unwanted.isEmpty()) {
-      return List.of();
-    }
-    return Stream.concat(
-            Stream.ofNullable(all)
-                .flatMap(List::stream)
-                .filter(one -> one.atIndex() <= deletedUpTo),
-            unwanted.getOrDefault(series.device(), List.of()).stream()
-                .map(times -> new Hidden(times, Long.MAX_VALUE)))
-        .toList();
+    return hidden.apply(series.key());
   }
 
   /** Returns whether all of a file is sent, as far as that is known without reading it. */

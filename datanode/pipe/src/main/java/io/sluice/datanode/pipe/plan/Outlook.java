@@ -27,7 +27,7 @@ final class Outlook {
   final Deferrals deferrals;
   final SelectionHistory selections;
 
-  private final OmittedSeries quarantined;
+  final OmittedSeries quarantined;
 
   Outlook(RegionFacts facts, long position, Wanted wanted) {
     this.facts = facts;
@@ -91,9 +91,16 @@ final class Outlook {
   }
 
   /**
-   * Returns what is omitted from the range with this end. Without SyncDelOp, points are sent as
-   * they were written, unless they were deleted before the pipe selected the database.
+   * Returns the index of the last deletion that applies to a file. Without SyncDelOp, points are
+   * sent as they were written, unless they were deleted before the pipe selected the database.
    */
+  long deletedUpTo() {
+    return wanted.deletions()
+        ? Long.MAX_VALUE
+        : Math.max(facts.baseline().certainIndex(), selections.selectedAt());
+  }
+
+  /** Returns what is omitted from the range with this end. */
   Omissions omissions(long end, UnaryOperator<PointFilter> narrowed) {
     long historyEnd = facts.baseline().certainIndex();
     PointFilter filter =
@@ -101,10 +108,7 @@ final class Outlook {
             .within(
                 new TimeRange(
                     end <= historyEnd ? facts.expiredBefore() : Long.MIN_VALUE, Long.MAX_VALUE));
-    return new Omissions(
-        narrowed.apply(filter),
-        wanted.deletions() ? Long.MAX_VALUE : Math.max(historyEnd, selections.selectedAt()),
-        image);
+    return new Omissions(narrowed.apply(filter), deletedUpTo(), image);
   }
 
   /**

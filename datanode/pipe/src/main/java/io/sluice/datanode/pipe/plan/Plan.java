@@ -72,6 +72,7 @@ public sealed interface Plan {
 
   /**
    * The points that are visible at the changeset's end: a backfill, a rejoin, a resend or a sequel.
+   * One that must include deleted points is sent in slices instead.
    *
    * @param parts the devices and times; empty for all
    * @param routes accepts the routes of the points to send

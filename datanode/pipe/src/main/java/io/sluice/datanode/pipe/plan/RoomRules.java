@@ -123,15 +123,17 @@ public final class RoomRules {
 
   /**
    * Returns the waiting series to release: the oldest that fit with their qualities, and those that
-   * need no room because they were deleted or are no longer selected.
+   * need no room because they have no points to send.
    *
    * @param position what the receiver had applied before it measured the room
+   * @param deletions whether the pipe has SyncDelOp
    */
-  public List<SeriesKey> admitted(SeriesRoom room, long position) {
+  public List<SeriesKey> admitted(SeriesRoom room, long position, boolean deletions) {
+    long deletedUpTo = image.deletedUpTo(pipeNumber, deletions);
     Set<SeriesKey> admitted = new LinkedHashSet<>();
     waiting()
+        .filter(one -> !isWanted(one, deletedUpTo))
         .map(QuarantinedSeries::key)
-        .filter(key -> !isWanted(key))
         .limit(ENTRY_SERIES_MAX)
         .forEach(admitted::add);
     // The room does not account for released series that are on their way.
@@ -141,7 +143,7 @@ public final class RoomRules {
 
     Map<String, Boolean> deviceExists = new HashMap<>();
     SeriesRoom left = room;
-    for (SeriesKey key : oldestThatFit(room)) {
+    for (SeriesKey key : oldestThatFit(room, deletedUpTo)) {
       SeriesRoom needed = roomFor(key, deviceExists);
       if (left.holds(needed) && admitted.add(key)) {
         left = left.less(needed);
@@ -157,11 +159,11 @@ public final class RoomRules {
   }
 
   /** Returns, in the order of their release, some of the series that would fit on their own. */
-  private List<SeriesKey> oldestThatFit(SeriesRoom room) {
+  private List<SeriesKey> oldestThatFit(SeriesRoom room, long deletedUpTo) {
     NavigableSet<QuarantinedSeries> oldest = new TreeSet<>(RELEASE_ORDER);
     Map<String, Boolean> deviceExists = new HashMap<>();
     waiting()
-        .filter(one -> isWanted(one.key()) && room.holds(roomFor(one.key(), deviceExists)))
+        .filter(one -> isWanted(one, deletedUpTo) && room.holds(roomFor(one.key(), deviceExists)))
         .forEach(
             one -> {
               oldest.add(one);
@@ -182,13 +184,18 @@ public final class RoomRules {
     return omitted.held().filter(QuarantinedSeries::waits);
   }
 
-  private boolean isWanted(SeriesKey key) {
-    return exists(image.schema(), key) && selected.includes(key);
+  private boolean isWanted(QuarantinedSeries series, long deletedUpTo) {
+    SeriesKey key = series.key();
+    return selected.includes(key)
+        && (exists(image.schema(), key)
+            || Omissions.deletionsUpTo(image, key, Long.MAX_VALUE).stream()
+                .anyMatch(one -> one.series() && one.atIndex() > series.deletedUpTo(deletedUpTo)));
   }
 
   /** Returns whether the pipe sends any series of a device, so that the receiver has the device. */
   private boolean isSent(String device) {
-    return keys(image.schema().get(device))
+    return Stream.ofNullable(image.schema().get(device))
+        .flatMap(RoomRules::keys)
         .anyMatch(key -> selected.includes(key) && !omitted.holds(key));
   }
 

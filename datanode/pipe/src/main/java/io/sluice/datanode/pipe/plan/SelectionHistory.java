@@ -73,16 +73,26 @@ public final class SelectionHistory {
 
   /** Returns the filter for a step: the points in its times that its revision has added. */
   PointFilter filterOf(SelectionStep step) {
-    int period = 1;
-    while (periods.get(period).revision() != step.revision()) {
-      period++;
-    }
+    int period = periodOf(step);
     PointFilter selected = selectedSince(period).within(step.times());
     PointFilter before = filter(period - 1);
     // The times of a step lie either inside or outside those of the previous selection.
     return before.times().contains(step.times())
         ? selected.only(key -> !before.includes(key))
         : selected;
+  }
+
+  /** Returns the index of the switch whose added points a step sends. */
+  long switchOf(SelectionStep step) {
+    return periods.get(periodOf(step)).index();
+  }
+
+  private int periodOf(SelectionStep step) {
+    int period = 1;
+    while (periods.get(period).revision() != step.revision()) {
+      period++;
+    }
+    return period;
   }
 
   private PointFilter selectedSince(int first) {

@@ -90,7 +90,10 @@ final class StepRules {
                     : history(index, history.get()));
   }
 
-  /** Leaves history to a gap if the sink has rows that must not wait for it. */
+  /**
+   * Leaves history to a gap if the sink has rows that must not wait for it, or if it has deleted
+   * points. Slices read them with the types of their files, which the schema may no longer know.
+   */
   private Optional<Plan> inSlices(long stepIndex, long index) {
     Optional<Gap> gap = outlook.deferrals.historyOf(stepIndex);
     if (gap.isPresent()) {
@@ -98,7 +101,9 @@ final class StepRules {
           new Plan.Send(
               outlook.position, index, gap.get().id(), Route.HERE, new Plan.Nothing(), 0));
     }
-    return outlook.facts.canDivide() && !wanted.pace().order().equals(BacklogOrder.IN_ORDER)
+    return outlook.facts.canDivide()
+            && (!wanted.pace().order().equals(BacklogOrder.IN_ORDER)
+                || new HistoryDeletions(outlook, stepIndex).sparesAny())
         ? Optional.of(new Plan.Log(new Deferral.DeferHistory(stepIndex)))
         : Optional.empty();
   }
@@ -158,7 +163,8 @@ final class StepRules {
 
   Omissions omissions(Gap gap, Slice slice) {
     return gap.history()
-        ? Omissions.outside(historyOf(gap), outlook.image)
+        ? Omissions.outside(
+            historyOf(gap), outlook.image, new HistoryDeletions(outlook, gap.upTo())::of)
         : outlook.omissions(
             slice.file().end(),
             filter ->

@@ -4,6 +4,7 @@ import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.BacklogOrder;
 import io.sluice.storage.region.defer.Deferrals;
 import io.sluice.storage.region.defer.Gap;
+import io.sluice.storage.region.defer.PriorityClass;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.sync.sender.port.Pace;
 import java.util.List;
@@ -43,7 +44,15 @@ public final class Urgency {
    */
   public static boolean hasFinishedPriorities(
       RegionImage image, long pipeNumber, long position, BacklogOrder order) {
+    PriorityClass bulk = PriorityClass.bulk(order.priorities());
+    long completeTo = image.deferralsOf(pipeNumber).completeTo(position);
     return image.dropped()
+        && image
+            .quarantine()
+            .of(pipeNumber)
+            .all()
+            .noneMatch(
+                one -> (one.held() || one.rejoinIndex() > completeTo) && !bulk.includes(one.key()))
         && !owesPriorities(
             image,
             pipeNumber,

@@ -116,7 +116,8 @@ final class DirectPipe {
       var feed = new Feed(pipe, session);
       feed.shakeHands();
       var answer = (Frame.Room) session.send(new Frame.RoomWanted()).get(0);
-      region.admitWaiting(pipe.id().number(), pipe.scope(), feed.position, answer.room());
+      region.admitWaiting(
+          pipe.id().number(), pipe.scope(), pipe.deletions(), feed.position, answer.room());
     }
   }
 

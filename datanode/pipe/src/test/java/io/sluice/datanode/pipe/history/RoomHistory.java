@@ -10,6 +10,8 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.Writes;
+import io.sluice.storage.region.compact.CompactionPlan;
+import io.sluice.storage.region.compact.PipeFloor;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.OmittedSeries;
 import java.io.IOException;
@@ -21,11 +23,13 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiPredicate;
 import org.apache.tsfile.enums.TSDataType;
 
 /**
  * An edge that keeps creating series, and a cloud that has room for only some of them. Each point
- * has a timestamp of its own, which is also its value.
+ * has a timestamp of its own, which is also its value. Without SyncDelOp, the cloud must also get
+ * the points that are deleted while they are selected.
  */
 final class RoomHistory implements EventHistory<RoomHistory.Event> {
   private static final List<PipeSelection> SELECTIONS =
@@ -33,6 +37,9 @@ final class RoomHistory implements EventHistory<RoomHistory.Event> {
           PipeSelection.ALL,
           new PipeSelection(
               List.of(PathPattern.parse(DirectRegion.DATABASE + ".d0.*")), TimeRange.ALL));
+
+  /** On such a disk, a few small files are worth a merge. */
+  private static final long SMALL_DISK_BYTES = 4_096L * CompactionPlan.DISK_PART;
 
   enum Event {
     WRITE,
@@ -50,6 +57,9 @@ final class RoomHistory implements EventHistory<RoomHistory.Event> {
     ALTER,
     RETRY,
     DELETE_SERIES,
+    DELETE_POINTS,
+    /** RETRY PIPE ... FORCE. */
+    DISCARD,
     BACK_UP_CLOUD,
     RESTORE_CLOUD
   }
@@ -62,6 +72,15 @@ final class RoomHistory implements EventHistory<RoomHistory.Event> {
 
   /** The series of each point that the edge has, by timestamp. */
   private final Map<Long, SeriesKey> written = new HashMap<>();
+
+  /** The same for the deleted points that the cloud must get. */
+  private final Map<Long, SeriesKey> deleted = new HashMap<>();
+
+  /** How far the cloud is known to lack nothing but waiting series. */
+  private long position;
+
+  /** Whether the region has yet to log a change of the selection. */
+  private boolean altering;
 
   private DirectPipe.Definition pipe;
   private long lastTime;
@@ -85,11 +104,11 @@ final class RoomHistory implements EventHistory<RoomHistory.Event> {
       case FLOOD -> flood();
       case SEAL -> edge.seal();
       case DELIVER -> deliver();
-      case GAP -> link.resume(pipe, true);
+      case GAP -> resume(true);
       case ADMIT -> link.admitWaiting(pipe);
       case RAISE_LIMIT -> cloud.seriesMax += random.nextInt(6);
       case LOSE_ROOM -> cloud.seriesMax = cloud.seriesCount();
-      case MERGE -> edge.mergeAll();
+      case MERGE -> merge();
       case POWER_CUT -> {
         edge.restart();
         link.changeLeader();
@@ -97,11 +116,18 @@ final class RoomHistory implements EventHistory<RoomHistory.Event> {
       case ALTER -> select(SELECTIONS.get(random.nextInt(SELECTIONS.size())));
       case RETRY -> edge.apply(new LogEntry.Rejoin(1));
       case DELETE_SERIES -> delete(series.get(random.nextInt(series.size())));
+      case DELETE_POINTS -> deleteBefore(lastTime - random.nextInt(10));
+      case DISCARD -> {
+        deleted.values().removeIf(omitted()::holds);
+        edge.apply(new LogEntry.DiscardDeleted(1));
+      }
       case BACK_UP_CLOUD -> {
         cloud.seal();
         cloud.backUp();
       }
       case RESTORE_CLOUD -> {
+        deleted.keySet().removeAll(cloud.values().keySet());
+        position = 0;
         cloud.restore();
         restored = true;
       }
@@ -131,10 +157,47 @@ final class RoomHistory implements EventHistory<RoomHistory.Event> {
 
   private void delete(SeriesKey key) {
     edge.apply(new LogEntry.DeleteSeries(List.of(PathPattern.parse(key.path()))));
-    written.values().removeIf(key::equals);
+    noteDeletion((time, one) -> one.equals(key));
+  }
+
+  private void deleteBefore(long end) {
+    edge.apply(new LogEntry.DeleteData(PipeSelection.ALL.patterns(), TimeRange.before(end)));
+    noteDeletion((time, key) -> time < end);
+  }
+
+  private void noteDeletion(BiPredicate<Long, SeriesKey> hits) {
+    PatternSet selected = (altering ? SELECTIONS.get(1) : pipe.scope().selection()).series();
+    written.forEach(
+        (time, key) -> {
+          if (!pipe.deletions() && hits.test(time, key) && selected.matches(key.path())) {
+            deleted.put(time, key);
+          }
+        });
+    written.entrySet().removeIf(point -> hits.test(point.getKey(), point.getValue()));
+  }
+
+  /** Without SyncDelOp, merges only what the production plan allows. */
+  private void merge() {
+    if (pipe.deletions()) {
+      edge.mergeAll();
+      return;
+    }
+    edge.seal();
+    var floor = PipeFloor.of(edge.image(), 1, position, position, false, Set.of());
+    CompactionPlan.next(
+            edge.image(), List.of(floor), edge.durableIndex(), SMALL_DISK_BYTES, file -> false)
+        .ifPresent(order -> edge.order(order, List.of()));
+  }
+
+  private void resume(boolean leavesGap) throws IOException {
+    long passedTo = link.resume(pipe, leavesGap);
+    position = edge.image().deferralsOf(1).completeTo(passedTo);
+    altering = false;
   }
 
   private void select(PipeSelection selection) {
+    altering = true;
+    deleted.values().removeIf(key -> !selection.series().matches(key.path()));
     pipe =
         new DirectPipe.Definition(pipe.id(), pipe.scope().alteredTo(selection), pipe.deletions());
   }
@@ -142,23 +205,30 @@ final class RoomHistory implements EventHistory<RoomHistory.Event> {
   /** Checks that only waiting series lack points, and that a backlog is not rejected piecemeal. */
   private void deliver() throws IOException, StatusException {
     int rejectionsBefore = link.rejections;
-    link.resume(pipe, false);
+    resume(false);
     assertThat(link.rejections - rejectionsBefore).as("rejections").isLessThanOrEqualTo(1);
 
     Set<Long> arrived = cloud.values().keySet();
     PatternSet selected = pipe.scope().selection().series();
-    written.forEach(
-        (time, key) -> {
-          if (selected.matches(key.path()) && !omitted().holds(key)) {
-            assertThat(arrived).as("the points of %s", key).contains(time);
-          }
-        });
+    owed()
+        .forEach(
+            (time, key) -> {
+              if (selected.matches(key.path()) && !omitted().holds(key)) {
+                assertThat(arrived).as("the points of %s", key).contains(time);
+              }
+            });
     // The changesets that are repeated for a restored cloud can create a waiting series.
     if (!restored) {
       assertThat(omitted().held().map(QuarantinedSeries::key))
           .as("waiting series that the cloud has")
           .noneMatch(key -> cloud.image().series(key).isPresent());
     }
+  }
+
+  private Map<Long, SeriesKey> owed() {
+    Map<Long, SeriesKey> owed = new HashMap<>(written);
+    owed.putAll(deleted);
+    return owed;
   }
 
   private OmittedSeries omitted() {
@@ -170,6 +240,10 @@ final class RoomHistory implements EventHistory<RoomHistory.Event> {
    */
   @Override
   public void finish() throws IOException, StatusException {
+    if (!pipe.deletions() && random.nextBoolean()) {
+      edge.apply(new LogEntry.DropDatabase());
+      noteDeletion((time, key) -> true);
+    }
     select(PipeSelection.ALL);
     fill();
     if (omitted().waitingCount() > 0) {
@@ -178,16 +252,19 @@ final class RoomHistory implements EventHistory<RoomHistory.Event> {
     cloud.seriesMax = Integer.MAX_VALUE;
     fill();
     assertThat(omitted().held()).isEmpty();
-    assertThat(cloud.values().keySet()).containsAll(written.keySet());
+    assertThat(cloud.values().keySet()).containsAll(owed().keySet());
     if (pipe.deletions()) {
       assertThat(cloud.values()).isEqualTo(edge.values());
     }
   }
 
+  /** A released series may have no points left, so that its room goes to the next. */
   private void fill() throws IOException, StatusException {
     deliver();
-    link.admitWaiting(pipe);
-    deliver();
+    for (int before = Integer.MAX_VALUE; omitted().waitingCount() < before; deliver()) {
+      before = omitted().waitingCount();
+      link.admitWaiting(pipe);
+    }
   }
 
   @Override

@@ -43,7 +43,8 @@ public final class EntryFeatures {
           Map.entry(LogEntry.ChangeDeferrals.class, Feature.DEFERRED_BACKLOGS),
           Map.entry(LogEntry.RecordRemovals.class, Feature.REMOVAL_RECORDS),
           Map.entry(LogEntry.AwaitRoom.class, Feature.WAITING_SERIES),
-          Map.entry(LogEntry.AdmitSeries.class, Feature.WAITING_SERIES));
+          Map.entry(LogEntry.AdmitSeries.class, Feature.WAITING_SERIES),
+          Map.entry(LogEntry.DiscardDeleted.class, Feature.DISCARDED_POINTS));
 
   private EntryFeatures() {}
 
