@@ -129,7 +129,7 @@ public final class StormModel {
   public synchronized void dropDatabase(String database) {
     String pattern = database + ".**";
     for (String path : seriesMatching(pattern)) {
-      // Quarantined series are dropped with their database and never arrive.
+      // The storm gives up the quarantined points of a dropped database.
       if (mayBeQuarantined(path) && !syncDeletions()) {
         update(path, Interval.ALL, PointState::abandonTransfer);
       }
@@ -143,7 +143,7 @@ public final class StormModel {
   public synchronized void changeType(String path, TSDataType type) {
     series(path).changeType(type);
     if (!syncDeletions()) {
-      // If the series is quarantined, its release sends only the values of the new type.
+      // If the series is quarantined, its forced release sends only the values of the new type.
       update(path, Interval.ALL, PointState::abandonTransfer);
     }
   }
@@ -243,6 +243,11 @@ public final class StormModel {
   /** Applies RETRY PIPE or REPAIR PIPE to the matching series. */
   public synchronized void sendAgain(String pattern) {
     updateSent(pattern, PointState::sendCurrentValue);
+  }
+
+  /** Records that the quarantined points of a series may never arrive. */
+  public synchronized void giveUp(String path) {
+    update(path, Interval.ALL, PointState::abandonTransfer);
   }
 
   /** Records that a node or a network link has failed. */

@@ -6,6 +6,7 @@ import io.sluice.tools.storm.model.Interval;
 import io.sluice.tools.storm.model.PipeSettings;
 import io.sluice.tools.storm.model.ViolationException;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -49,6 +50,8 @@ record AwaitPipe(NodeName edge, NodeName cloud) implements Operation {
           return;
         }
         releaseQuarantine(driver);
+      } else if (regions.stream().anyMatch(AwaitPipe::waitsForDrop)) {
+        giveUpDeleted(driver);
       }
       List<String> now = regions.stream().map(region -> region.get("Position")).toList();
       if (!now.equals(positions)) {
@@ -65,6 +68,10 @@ record AwaitPipe(NodeName edge, NodeName cloud) implements Operation {
     return "0".equals(region.get("FilesLeft"))
         && "0".equals(region.get("UnsealedRows"))
         && Long.parseLong(region.get("Position")) >= Long.parseLong(region.get("LastDataIndex"));
+  }
+
+  private static boolean waitsForDrop(Map<String, String> region) {
+    return region.get("Cause").contains("waiting until region");
   }
 
   private static boolean healthy(Map<String, String> region) {
@@ -89,26 +96,45 @@ record AwaitPipe(NodeName edge, NodeName cloud) implements Operation {
     return row.get("Message").equals("NORMAL");
   }
 
+  private List<String> held(Driver driver) throws ViolationException, InterruptedException {
+    List<String> paths = new ArrayList<>();
+    for (Map<String, String> row : driver.ask(edge, client -> client.rows(SHOW + " QUARANTINE"))) {
+      if (!row.get("State").equals("REJOINING")) {
+        if (!driver.model().mayBeQuarantined(row.get("Series"))) {
+          throw new ViolationException("the pipe holds back data without a type conflict: " + row);
+        }
+        paths.add(row.get("Series"));
+      }
+    }
+    return paths;
+  }
+
+  /** A quarantined series of a deleted database holds back a new database of the same name. */
+  private void giveUpDeleted(Driver driver) throws ViolationException, InterruptedException {
+    List<String> held = held(driver);
+    held.forEach(driver.model()::giveUp);
+    retry(driver, held);
+  }
+
   /** Deletes each quarantined series at the cloud, and has the pipe send it again. */
   private void releaseQuarantine(Driver driver) throws ViolationException, InterruptedException {
-    List<Map<String, String>> held =
-        driver.ask(edge, client -> client.rows(SHOW + " QUARANTINE")).stream()
-            .filter(row -> !row.get("State").equals("REJOINING"))
-            .toList();
-    for (Map<String, String> row : held) {
-      String path = row.get("Series");
-      if (!driver.model().mayBeQuarantined(path)) {
-        throw new ViolationException("the pipe holds back data without a type conflict: " + row);
-      }
+    List<String> held = held(driver);
+    for (String path : held) {
       driver.note(path + " is quarantined; deleting it at the cloud and sending it again");
       String atCloud = driver.model().pipe().prefix().atCloud(path);
       driver.execute(cloud, "DELETE TIMESERIES " + atCloud, Statuses.PATH_NOT_EXIST);
       driver.model().deleteAtCloud(path, Interval.ALL);
       driver.model().sendAgain(path);
     }
+    retry(driver, held);
+  }
+
+  /** Without FORCE, the deleted points of an earlier type would cause the same conflict again. */
+  private void retry(Driver driver, List<String> held)
+      throws ViolationException, InterruptedException {
     if (!held.isEmpty()) {
       driver.ensure(
-          edge, client -> client.execute("RETRY PIPE " + ChangePipe.PIPE + " QUARANTINE"));
+          edge, client -> client.execute("RETRY PIPE " + ChangePipe.PIPE + " QUARANTINE FORCE"));
     }
   }
 }

@@ -2,9 +2,12 @@ package io.sluice.tools.storm.operation;
 
 import io.sluice.tools.storm.cluster.NodeName;
 import io.sluice.tools.storm.model.Interval;
+import io.sluice.tools.storm.model.Side;
+import io.sluice.tools.storm.model.StormModel;
 import io.sluice.tools.storm.model.ViolationException;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.iotdb.rpc.StatementExecutionException;
 
 /** DELETE DATABASE at the edge, repeated until it is acknowledged or the database is gone. */
 record DeleteDatabase(NodeName via, String database) implements StatementOperation {
@@ -36,7 +39,22 @@ record DeleteDatabase(NodeName via, String database) implements StatementOperati
 
   @Override
   public void run(Driver driver) throws ViolationException, InterruptedException {
-    driver.execute(via, statement(), Statuses.PATH_NOT_EXIST);
-    driver.model().dropDatabase(database);
+    StormModel model = driver.model();
+    Driver.Request delete =
+        client -> {
+          try {
+            client.execute(statement());
+          } catch (StatementExecutionException e) {
+            // FORCE also skips the wait for unreachable nodes, so it is not the first choice.
+            if (e.getStatusCode() != Statuses.PIPE_ERROR
+                || model.seriesMatching(Side.EDGE, database + ".**").stream()
+                    .noneMatch(model::mayBeQuarantined)) {
+              throw e;
+            }
+            client.execute(statement() + " FORCE");
+          }
+        };
+    driver.ensure(via, Statuses.accepting(Statuses.PATH_NOT_EXIST, delete));
+    model.dropDatabase(database);
   }
 }

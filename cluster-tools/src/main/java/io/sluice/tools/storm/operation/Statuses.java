@@ -12,6 +12,7 @@ final class Statuses {
   static final int SERIES_ALREADY_EXISTS = 503;
   static final int PATH_NOT_EXIST = 508;
   static final int OUT_OF_TTL = 607;
+  static final int PIPE_ERROR = 1107;
 
   private static final int SUCCESS = 200;
 
