@@ -1511,6 +1511,72 @@ struct WriteIdentity {
   3: required bool again
 }
 
+/** A value as far as it is needed to compare it with another. */
+union ClaimedValue {
+  1: double real
+  2: i64 integer
+  /** The bytes of a BLOB, or the text of any other value. */
+  3: binary text
+  /** Stands for a text of more than 64 bytes. */
+  4: i64 textHash
+}
+
+/** A row as it was sent; see SentRow and Origin of the DataNode. */
+struct ClaimedRow {
+  1: required i64 time
+  2: required i32 droppedNanos
+  /** The name of an Origin.Place. */
+  3: required string place
+  4: required i64 spelling
+  5: required i64 topic
+  6: required bool distinct
+  /** Unique in the cluster; 0 if the row belongs to no message. */
+  7: required i64 message
+  8: required i32 indexInMessage
+  9: required list<ClaimedValue> values
+  /** Absent if the previous row of the device has the same. */
+  10: optional list<string> names
+}
+
+struct ClaimedDevice {
+  1: required string regionUuid
+  2: required string device
+  3: required list<ClaimedRow> rows
+}
+
+/** The writes of one process that have not finished. All others with a number below nextWrite have. */
+struct UnfinishedWrites {
+  1: required i64 process
+  2: required i64 nextWrite
+  3: required set<i64> writes
+}
+
+struct ClaimReq {
+  /** The node must lead this region. It skips the devices of other regions that it does not lead. */
+  1: required string regionUuid
+  2: required i64 write
+  3: required UnfinishedWrites unfinished
+  4: required list<ClaimedDevice> devices
+}
+
+/** A row that has moved to another time, or of which points are refused. */
+struct RowDecision {
+  /** The index among the rows of its device. */
+  1: required i32 row
+  2: required i64 time
+  3: required list<string> refused
+  /** The name of the Refusal of the first refused point. */
+  4: optional string cause
+}
+
+struct ClaimResp {
+  1: required Status status
+  /** The regions for which the node has decided, each with the number of its tenure as their leader. */
+  2: optional map<string, i64> tenures
+  /** By device. */
+  3: optional map<string, list<RowDecision>> decisions
+}
+
 /** The outcome of one log entry. index is set with code 200, actualRecord may be with 1191. */
 struct ProposeResp {
   1: required Status status
@@ -2002,6 +2068,13 @@ service DataNodeService {
    * when it is sent twice.
    */
   ProposeResp propose(1: string regionUuid, 2: binary entry, 3: WriteIdentity write)
+  /** Decides which points may be written (ADR 126). Answered by the region's leader. Needs feature level 7. */
+  ClaimResp claimPoints(1: ClaimReq req)
+  /**
+   * A leader begins to decide for these regions. Waits briefly for this node's writes that were admitted in other
+   * tenures, and returns whether all have finished. Needs feature level 7.
+   */
+  bool beginTenures(1: map<string, i64> tenures)
   /** Answered once all that was written before is in durable files. */
   ProposeResp flush(1: string regionUuid)
   SeriesResp findSeries(1: SeriesQuery query)

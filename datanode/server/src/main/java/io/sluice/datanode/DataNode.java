@@ -1,5 +1,7 @@
 package io.sluice.datanode;
 
+import io.sluice.datanode.internal.server.PointClaims;
+import io.sluice.datanode.internal.client.ClusterLeaders;
 import io.sluice.common.config.ClientTlsParameters;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.config.MqttParameters;
@@ -174,7 +176,7 @@ public final class DataNode implements AutoCloseable {
         });
     QueryMemory memory = new QueryMemory(node.options.queries());
     var checks = new NodeChecks(node, cluster, regions, pipes, problems);
-    serveNodes(pipes, tasks, checks, resources.add(engine.continuousRuns(memory, node.clock)));
+    serveNodes(pipes, tasks, checks, engine.claims(), resources.add(engine.continuousRuns(memory, node.clock)));
     // DELETE DATABASE took this node for stopped until its internal port opened (ADR 37).
     cluster.awaitCurrentCatalog();
     cluster.awaitOwnSecret(node.tls.secret(), node.clock);
@@ -380,12 +382,13 @@ public final class DataNode implements AutoCloseable {
             ConfiguredCollectors::namesIn,
             new ClusterCollectors(nodeId, catalog, regions.routes, collectors::list)),
         StatementExecutor.Options.of(node.settings),
+        new ClusterLeaders(regions.local, catalog, regions.routes),
         readings,
         WallClock.SYSTEM);
   }
 
   private void serveNodes(
-      PipeService pipes, BackgroundTasks tasks, NodeChecks checks, StartedRuns continuousQueries)
+      PipeService pipes, BackgroundTasks tasks, NodeChecks checks, PointClaims claims, StartedRuns continuousQueries)
       throws IOException {
     MetadataVersionWatch versions = resources.add(watchMetadataVersions(pipes));
     InternalService service =
@@ -402,6 +405,7 @@ public final class DataNode implements AutoCloseable {
                       checks.heartbeatReceived(heartbeat);
                     },
                     regions.peers,
+                    claims,
                     pipes.control(),
                     tasks,
                     continuousQueries,

@@ -89,6 +89,38 @@ class StatementsOnSeveralNodesIT {
     }
   }
 
+  /** Each node is stopped once, so that the leader of the region changes. */
+  @Test
+  void pointsThatArriveAtDifferentNodesDoNotReplaceEachOther() throws Exception {
+    String insert = "INSERT INTO root.fine.d(time,s) VALUES (1970-01-01T00:00:0%d.000%dZ,%d)";
+    List<LocalNode> nodes = cluster.dataNodes();
+    for (int round = 0; round < nodes.size(); round++) {
+      try (Sql one = Sql.at(nodes.get((round + 1) % nodes.size()));
+          Sql other = Sql.at(nodes.get((round + 2) % nodes.size()))) {
+        String first = insert.formatted(2 * round, 1, 1);
+        await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> other.run(first));
+        one.run(insert.formatted(2 * round + 1, 1, 1));
+        assertThat(other.refusal(insert.formatted(2 * round + 1, 2, 100))).startsWith("690");
+
+        nodes.get(round).stop();
+        assertThat(other.refusal(insert.formatted(2 * round + 1, 2, 100))).startsWith("690");
+        nodes.get(round).start();
+        Members.awaitRunning(cluster, one);
+      }
+    }
+    for (int node = 0; node < nodes.size(); node++) {
+      try (Sql one = Sql.at(nodes.get(node));
+          Sql other = Sql.at(nodes.get((node + 1) % nodes.size()))) {
+        one.run("INSERT INTO root.fine.d(time,s) VALUES (%d,1)".formatted(1_000 * (7 + node)));
+        assertThat(other.refusal(insert.formatted(7 + node, 2, 100))).startsWith("690");
+      }
+    }
+    try (Sql sql = Sql.at(nodes.get(0))) {
+      assertThat(sql.table("SELECT count(s), sum(s) FROM root.fine.d").rows())
+          .containsExactly(List.of("9", "9.0"));
+    }
+  }
+
   @Test
   void aDeposedConfigNodeDoesNotAnswerWithItsOldCatalog() throws Exception {
     try (Sql sql = Sql.at(cluster.dataNodes().get(0));

@@ -163,6 +163,11 @@ public final class LocalRegionCall implements RegionCall {
     return here.filter(LocalRegion::leads).filter(region -> region.image().droppedIndex() == 0);
   }
 
+  /** Confirms the leadership, and returns its Raft term. */
+  public long confirmedTerm() throws ElsewhereException {
+    return readable().state().term();
+  }
+
   /** Confirms the leadership before reading, since a deposed leader might return old data. */
   private LocalRegion readable() throws ElsewhereException {
     LocalRegion region = led(local.regions().look(id)).orElseThrow(this::elsewhere);

@@ -172,6 +172,12 @@ public final class RegionRoutes implements AutoCloseable {
     return sorted;
   }
 
+  /** Returns the ID of the DataNode that a call for the region tries first, or -1. */
+  public int presumedLeader(UUID region) {
+    List<DataNodeLocation> nodes = likeliestFirst(region);
+    return nodes.isEmpty() ? -1 : nodes.get(0).getId();
+  }
+
   List<DataNodeLocation> replicas(UUID region) {
     return catalog.index().place(region).map(CatalogIndex.Place::replicas).orElse(List.of());
   }

@@ -214,6 +214,7 @@ public abstract class LoopbackNode {
                     local,
                     heartbeat -> heartbeats.incrementAndGet(),
                     peers,
+                    new NoClaims(),
                     pipes,
                     tasks,
                     new FakeContinuousRuns(),

@@ -1,5 +1,7 @@
 package io.sluice.datanode.engine;
 
+import io.sluice.datanode.internal.server.PointClaims;
+import io.sluice.datanode.routing.RegionLeaders;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.common.device.NodeReadings;
 import io.sluice.common.time.MonotonicClock;
@@ -51,6 +53,7 @@ public final class Engine {
   public Engine(
       StatementExecutor.Ports ports,
       StatementExecutor.Options options,
+      RegionLeaders leaders,
       NodeReadings readings,
       WallClock clock) {
     this.readings = readings;
@@ -63,7 +66,7 @@ public final class Engine {
     SeriesTypes types = new SeriesTypes(regions, known);
     this.writer =
         new PointWriter(
-                regions, storage, options.inferred(), types, devices, options.timesChecked())
+                regions, leaders, storage, options.inferred(), types, devices, options.timesChecked())
             .watchedBy(readings);
     TemplateStatements templates =
         new TemplateStatements(regions, ports.configNode(), known, devices, definitions::spec);
@@ -88,6 +91,11 @@ public final class Engine {
   /** Applies a changed {@code timestamp_precision_check_enabled}. */
   public void checkTimes(boolean checked) {
     writer.checkTimes(checked);
+  }
+
+  /** Returns what other DataNodes call to keep colliding points apart. */
+  public PointClaims claims() {
+    return writer.claims();
   }
 
   /** Returns the SQL executor, which applies no session limits. Protocols use {@link #sessions}. */

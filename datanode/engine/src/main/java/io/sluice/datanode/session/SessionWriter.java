@@ -1,5 +1,6 @@
 package io.sluice.datanode.session;
 
+import io.sluice.datanode.write.collision.Permit;
 import io.sluice.common.memory.HeapBudget;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
@@ -264,12 +265,12 @@ public final class SessionWriter {
   }
 
   /**
-   * Decides which points of some rows may be written: see {@link Collisions#admit}. The caller
+   * Decides which points of some rows may be written: see {@link PointWriter#admit}. The caller
    * passes each row that {@linkplain SentRow#collides collides} to {@link #reportCollision}.
    *
    * @param devices as from {@link SentRow#byDevice}
    */
-  public Collisions.Claims admit(List<? extends List<? extends SentRow>> devices)
+  public Permit admit(List<? extends List<? extends SentRow>> devices)
       throws StatusException {
     try {
       return authorizeSeries(List.of()).admit(devices, new Permissions());
@@ -315,11 +316,6 @@ public final class SessionWriter {
         }
         throw e;
       }
-    }
-
-    @Override
-    public boolean bypasses() {
-      return false;
     }
   }
 

@@ -1,5 +1,6 @@
 package io.sluice.datanode.statement;
 
+import io.sluice.datanode.write.collision.Permit;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.write.PointWriter;
@@ -22,25 +23,6 @@ import org.apache.tsfile.utils.Binary;
 
 /** Converts INSERT statements to rows. Those of one call are written together. */
 final class InsertStatements {
-  /** Statements are authorized as a whole, and those with exact times are not checked. */
-  private static final Collisions.Writer AUTHORIZED =
-      new Collisions.Writer() {
-        @Override
-        public String user() {
-          return "";
-        }
-
-        @Override
-        public List<? extends SentRow> permitted(List<? extends SentRow> rows) {
-          return rows;
-        }
-
-        @Override
-        public boolean bypasses() {
-          return true;
-        }
-      };
-
   private InsertStatements() {}
 
   /** Returns when all rows are written. */
@@ -101,8 +83,8 @@ final class InsertStatements {
     if (checked.isEmpty()) {
       return writer.writeUntyped(rows);
     }
-    try (Collisions.Claims unused =
-        writer.admit(SentRow.byDevice(List.copyOf(checked.values())), AUTHORIZED)) {
+    try (Permit unused =
+        writer.admit(SentRow.byDevice(List.copyOf(checked.values())), Collisions.AUTHORIZED)) {
       checked.forEach((index, row) -> rows.set(index, admitted(rows.get(index), row)));
       List<WriteOutcome> outcomes = new ArrayList<>(writer.writeUntyped(rows));
       checked.forEach(

@@ -1,5 +1,9 @@
 package io.sluice.datanode.write;
 
+import io.sluice.datanode.write.collision.ClusterCollisions;
+import io.sluice.datanode.write.collision.Permit;
+import io.sluice.datanode.internal.server.PointClaims;
+import io.sluice.datanode.routing.RegionLeaders;
 import io.sluice.common.device.NodeReadings;
 import io.sluice.common.net.RefusalLog;
 import io.sluice.common.status.StatusCode;
@@ -55,12 +59,13 @@ public final class PointWriter {
   private final SeriesTypes types;
   private final TemplateDevices templates;
   private final WrittenTimes times;
-  private final Collisions collisions;
+  private final ClusterCollisions collisions;
   private final TemplateDevices.ExtensionCheck extensionCheck;
   private final Consumer<LogEntry> onStored;
 
   public PointWriter(
       ClusterRegions regions,
+      RegionLeaders leaders,
       DefaultStorage storage,
       InferredTypes inferred,
       SeriesTypes types,
@@ -77,7 +82,7 @@ public final class PointWriter {
             new AtomicBoolean(timesChecked),
             new RefusalLog(MonotonicClock.SYSTEM),
             new AtomicReference<>(() -> {}));
-    this.collisions = new Collisions(Runtime.getRuntime().maxMemory() / COLLISIONS_HEAP_PART);
+    this.collisions = new ClusterCollisions(new Collisions(Runtime.getRuntime().maxMemory() / COLLISIONS_HEAP_PART), new StoredPoints(regions, types), leaders, MonotonicClock.SYSTEM);
     this.extensionCheck = (template, measurement, created) -> {};
     this.onStored = entry -> {};
   }
@@ -127,14 +132,30 @@ public final class PointWriter {
   }
 
   /**
-   * Decides which points of some rows may be written: see {@link Collisions#admit}.
+   * Decides which points of some rows may be written: see {@link ClusterCollisions#admit}.
    *
    * @param devices as from {@link SentRow#byDevice}
    */
-  public Collisions.Claims admit(
+  public Permit admit(
       List<? extends List<? extends SentRow>> devices, Collisions.Writer writer)
       throws StatusException {
-    return collisions.admit(devices, writer, new StoredPoints(regions, types));
+    return collisions.admit(devices, writer, this::possibleRegion);
+  }
+
+  private RegionAccess possibleRegion(String device) throws StatusException {
+    try {
+      return regions.regionForWriting(device);
+    } catch (StatusException e) {
+      if (WriteOutcome.refused(e).worthRetrying()) {
+        throw e;
+      }
+      return null;
+    }
+  }
+
+  /** Returns what other DataNodes call to keep colliding points apart. */
+  public PointClaims claims() {
+    return collisions;
   }
 
   /** Returns the unit of the timestamps. */
@@ -581,6 +602,7 @@ public final class PointWriter {
         .propose(entry)
         .thenApply(
             result -> {
+              collisions.written(entry);
               WriteOutcome outcome = WriteOutcome.of(result);
               if (outcome.done()) {
                 onStored.accept(entry);

@@ -42,7 +42,7 @@ record StoredPoints(ClusterRegions regions, SeriesTypes types) implements Collis
       if (lookup.asksForEnd()) {
         long end = end(region, lookup, series);
         lookup.setEnd(end);
-        if (end == lookup.times().first()) {
+        if (end == lookup.first()) {
           return lookup;
         }
       }
@@ -66,7 +66,7 @@ record StoredPoints(ClusterRegions regions, SeriesTypes types) implements Collis
   /** Returns a time after the last point of the series, but not before the lookup's first. */
   private static long end(RegionAccess region, Lookup lookup, List<SeriesSpec> series)
       throws StatusException {
-    long end = lookup.times().first();
+    long end = lookup.first();
     for (List<SeriesSpec> some : groups(series)) {
       var times = new TimeRange(end, Long.MAX_VALUE);
       try (RowBlocks blocks =
@@ -82,9 +82,9 @@ record StoredPoints(ClusterRegions regions, SeriesTypes types) implements Collis
       throws StatusException {
     Map<String, Integer> columns = new HashMap<>();
     series.forEach(spec -> columns.put(spec.measurement(), columns.size()));
-    Long next = lookup.times().first();
+    Long next = lookup.first();
     while (next != null) {
-      var times = new TimeRange(next, lookup.times().last());
+      var times = new TimeRange(next, lookup.last());
       int rows = 0;
       try (RowBlocks blocks =
           region.scan(request(lookup, series, times, /* descending= */ false, ROWS_PER_SCAN))) {
@@ -93,7 +93,7 @@ record StoredPoints(ClusterRegions regions, SeriesTypes types) implements Collis
             add(lookup, columns, block, row);
           }
           rows += block.getPositionCount();
-          next = lookup.times().higher(block.getTimeByIndex(block.getPositionCount() - 1));
+          next = lookup.after(block.getTimeByIndex(block.getPositionCount() - 1));
         }
       }
       next = rows < ROWS_PER_SCAN ? null : next;

@@ -87,6 +87,7 @@ public final class FakeCluster extends FakeDatabases {
     Templates templates = new Templates(this);
     return new PointWriter(
         this,
+        new OnlyDataNode(),
         DefaultStorage.standard(),
         InferredTypes.defaults(),
         new SeriesTypes(this, templates),
@@ -136,6 +137,7 @@ public final class FakeCluster extends FakeDatabases {
             (kind, nodes) -> Set.of(),
             List::of),
         options,
+        new OnlyDataNode(),
         readings,
         clock());
   }

@@ -49,6 +49,25 @@ class InsertCollisionsTest extends ExecutedStatements {
   }
 
   @Test
+  void aPointThatWasWrittenWithoutAClaimIsProtectedButCanBeCorrected() throws Exception {
+    run(INSERT + "(1970-01-01T00:00:01.0005Z, 1)", INSERT + "(2000, 20), (3000, 5)");
+
+    collides(INSERT + "(1970-01-01T00:00:02.0005Z, 7)");
+    run(INSERT + "(3000, 300), (1970-01-01T00:00:04.0005Z, 4000)");
+
+    assertThat(summary()).isEqualTo("|4|4321.0|");
+  }
+
+  @Test
+  void rowsWithoutATimeSkipThePointsOfOtherWriters() throws Exception {
+    long now = FakeCluster.NOW_MS;
+    run(INSERT + "(%d, 1)".formatted(now), "INSERT INTO root.a.d(v) VALUES (20)");
+    run(INSERT + "(%d, 300)".formatted(now + 2), "INSERT INTO root.a.d(v) VALUES (4000)");
+
+    assertThat(summary()).isEqualTo("|4|4321.0|");
+  }
+
+  @Test
   void rowsOfOneMomentAreAllStored() throws Exception {
     run("INSERT INTO root.a.d(v) VALUES (1)", INSERT + "(now(), 20), (now(), 300)");
 

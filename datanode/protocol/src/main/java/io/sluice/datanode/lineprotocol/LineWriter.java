@@ -1,5 +1,6 @@
 package io.sluice.datanode.lineprotocol;
 
+import io.sluice.datanode.write.collision.Permit;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.common.net.LogText;
@@ -89,7 +90,7 @@ public final class LineWriter {
       if (devices.isEmpty()) {
         break;
       }
-      try (Collisions.Claims unused = writer.admit(devices)) {
+      try (Permit unused = writer.admit(devices)) {
         writeBatch(writer, devices, outcomes);
       } catch (StatusException e) {
         outcomes.stop(WriteOutcome.refused(e));

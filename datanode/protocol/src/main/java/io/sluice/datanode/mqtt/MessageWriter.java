@@ -1,5 +1,6 @@
 package io.sluice.datanode.mqtt;
 
+import io.sluice.datanode.write.collision.Permit;
 import io.micrometer.core.instrument.Counter;
 import io.netty.handler.codec.mqtt.MqttQoS;
 import io.sluice.common.file.FileTrouble;
@@ -110,7 +111,7 @@ final class MessageWriter {
       sent.addAll(one.rows().sent());
     }
     List<WriteOutcome> written = new ArrayList<>(parsed.size());
-    try (Collisions.Claims unused = writer.admit(SentRow.byDevice(sent))) {
+    try (Permit unused = writer.admit(SentRow.byDevice(sent))) {
       List<Payload> payloads = parsed.stream().map(one -> one.rows().admitted()).toList();
       for (List<Payload> run : runs(payloads)) {
         written.addAll(writeTogether(run));

@@ -1,5 +1,7 @@
 package io.sluice.datanode.mqtt;
 
+import io.sluice.datanode.statement.StatementContext;
+import java.time.ZoneOffset;
 import static io.netty.handler.codec.mqtt.MqttMessageType.CONNECT;
 import static io.netty.handler.codec.mqtt.MqttMessageType.PUBACK;
 import static io.netty.handler.codec.mqtt.MqttMessageType.SUBSCRIBE;
@@ -149,6 +151,56 @@ class BrokerSubscriptionTest extends MqttFixture {
     elapsedMs.addAndGet(LONG_TIMEOUT_MS);
     eventually(() -> points("root.g.n.d", "@online").toString().endsWith("=false]"));
     assertThat(messages("stored")).isEqualTo(3);
+  }
+
+  private static Metric reading(int value, long timeMs) throws Exception {
+    Metric metric =
+        TahuPayloads.historical(timeMs, TahuPayloads.metric("v", null, MetricDataType.Int32, value));
+    metric.setHistorical(false);
+    return metric;
+  }
+
+  private void insert(long timeMs, int value) throws Exception {
+    cluster
+        .executor()
+        .execute(
+            "INSERT INTO root.g.n(time, v) VALUES (%d, %d)".formatted(timeMs, value),
+            new StatementContext("root", ZoneOffset.UTC));
+  }
+
+  @Test
+  void aTimestampThatMayHaveStoodStillOrIsSubstitutedReplacesNoValue() throws Exception {
+    insert(NOW_MS - 5, 1);
+    insert(NOW_MS + 2, 2);
+    subscribe("spBv1.0/g/#", "root");
+    accept(MqttQoS.AT_LEAST_ONCE)
+        .send(
+            birth("NBIRTH/n", 0, reading(30, NOW_MS - 5)),
+            birth("NDATA/n", 1, reading(30, NOW_MS - 5)),
+            birth("NDATA/n", 2, reading(40, NOW_MS - 5)),
+            birth("NDATA/n", 3, TahuPayloads.withQuality(0, reading(30, NOW_MS - 5))));
+
+    eventually(() -> messages("stored") + messages("rejected") == 4);
+    assertThat(points("root.g.n", "v")).containsExactly("-5=1.0", "2=2.0", "3=30.0");
+  }
+
+  @Test
+  void aMetricWithoutAnyTimestampSkipsAStoredPoint() throws Exception {
+    insert(NOW_MS, 1);
+    var untimed =
+        TahuPayloads.payload(0L, 0, TahuPayloads.metric("v", null, MetricDataType.Int32, 2));
+    untimed.setTimestamp(null);
+    subscribe("spBv1.0/g/#", "root");
+    accept(MqttQoS.AT_LEAST_ONCE)
+        .send(
+            MqttMessageBuilders.publish()
+                .topicName("spBv1.0/g/NBIRTH/n")
+                .qos(MqttQoS.AT_MOST_ONCE)
+                .payload(Unpooled.wrappedBuffer(TahuPayloads.encode("NBIRTH", untimed)))
+                .build());
+
+    eventually(() -> messages("stored") == 1);
+    assertThat(points("root.g.n", "v")).containsExactly("0=1.0", "1=2.0");
   }
 
   private static String naming(String device) {

@@ -15,7 +15,7 @@ import org.apache.thrift.TException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks all other DataNodes the same, at the same time, for a SHOW statement. Thread-safe. */
+/** Asks all other DataNodes the same, at the same time. Thread-safe. */
 final class OtherDataNodes {
   private static final Logger LOG = LoggerFactory.getLogger(OtherDataNodes.class);
 

@@ -86,6 +86,7 @@ public final class InternalService extends RegionCalls {
       RegionRoutes.Local local,
       Consumer<HeartbeatReq> onHeartbeat,
       PeerReplicas peers,
+      PointClaims claims,
       PipeControl pipes,
       TaskTable tasks,
       ContinuousRuns continuous,
@@ -108,7 +109,7 @@ public final class InternalService extends RegionCalls {
    */
   public InternalService(
       Identity identity, Ports ports, Options options, Lane scheduler, MonotonicClock clock) {
-    super(ports.local(), ports.peers(), options.scansMax(), options.scanIdleMsMax(), clock);
+    super(ports.local(), ports.peers(), ports.claims(), options.scansMax(), options.scanIdleMsMax(), clock);
     this.identity = identity;
     this.ports = ports;
     this.backups = new BackupJobs(ports.configuration()::running);

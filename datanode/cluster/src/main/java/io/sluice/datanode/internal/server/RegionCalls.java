@@ -1,5 +1,9 @@
 package io.sluice.datanode.internal.server;
 
+import io.sluice.storage.region.ApplyResult;
+import io.sluice.common.rpc.ClaimResp;
+import io.sluice.common.rpc.ClaimReq;
+import java.util.Map;
 import static io.sluice.datanode.internal.server.StatusAnswers.answer;
 import static io.sluice.datanode.internal.server.StatusAnswers.done;
 
@@ -78,6 +82,7 @@ import java.util.UUID;
  */
 abstract class RegionCalls implements DataNodeService.Iface, AutoCloseable {
   private final RegionRoutes.Local local;
+  private final PointClaims claims;
   private final QueryMemory memory = new QueryMemory(QueryMemory.Options.forOthers());
   private final OpenScans scans;
   private final CancelledReads cancelled = new CancelledReads();
@@ -91,10 +96,12 @@ abstract class RegionCalls implements DataNodeService.Iface, AutoCloseable {
   RegionCalls(
       RegionRoutes.Local local,
       PeerReplicas peers,
+      PointClaims claims,
       int scansMax,
       long idleMsMax,
       MonotonicClock clock) {
     this.local = local;
+    this.claims = claims;
     this.scans = new OpenScans(scansMax, idleMsMax, memory, clock);
     this.feeding = new PeerFeeding(local.regions(), peers, idleMsMax, clock);
   }
@@ -108,10 +115,23 @@ abstract class RegionCalls implements DataNodeService.Iface, AutoCloseable {
   public ProposeResp propose(String regionUuid, ByteBuffer entry, WriteIdentity write) {
     return answer(
         "Propose",
-        () ->
-            RegionMessages.toWire(
-                replica(regionUuid).propose(entry(entry), RegionMessages.fromWire(write))),
+        () -> {
+          LogEntry decoded = entry(entry);
+          ApplyResult result = replica(regionUuid).propose(decoded, RegionMessages.fromWire(write));
+          claims.written(decoded);
+          return RegionMessages.toWire(result);
+        },
         RegionMessages::refusedPropose);
+  }
+
+  @Override
+  public ClaimResp claimPoints(ClaimReq req) {
+    return answer("Claim points", () -> claims.claim(req), ClaimResp::new);
+  }
+
+  @Override
+  public boolean beginTenures(Map<String, Long> tenures) {
+    return claims.beginTenures(tenures);
   }
 
   private LogEntry entry(ByteBuffer bytes) throws StatusException {

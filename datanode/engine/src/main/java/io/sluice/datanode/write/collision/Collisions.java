@@ -1,5 +1,11 @@
 package io.sluice.datanode.write.collision;
 
+import io.sluice.storage.region.memtable.MalformedTabletException;
+import io.sluice.storage.region.memtable.TabletColumns;
+import io.sluice.storage.region.entry.LogEntry;
+import io.sluice.storage.point.SeriesSpec;
+import java.util.function.ToLongFunction;
+import java.util.function.Supplier;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.sluice.common.status.StatusException;
@@ -7,10 +13,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Decides which points may be written, for all writers of a node. Thread-safe. */
+/** Decides which points may be written, for the devices whose rows all pass this node. Thread-safe. */
 public final class Collisions {
   /** A row without a timestamp moves ahead by less than this number of timestamps. */
   public static final int MOVES_MAX = 1_000;
+
+  /** A writer whose privileges are already checked. */
+  public static final Writer AUTHORIZED =
+      new Writer() {
+        @Override
+        public String user() {
+          return "";
+        }
+
+        @Override
+        public List<? extends SentRow> permitted(List<? extends SentRow> rows) {
+          return rows;
+        }
+      };
 
   /** Holds about 10,000 lines of one device. */
   private static final int DEVICE_BYTES_MAX = 256 << 10;
@@ -26,9 +46,6 @@ public final class Collisions {
 
     /** Returns those rows of one device that can be written. The others claim no place. */
     List<? extends SentRow> permitted(List<? extends SentRow> rows) throws StatusException;
-
-    /** Returns whether the writer also writes rows that it does not pass to {@link #admit}. */
-    boolean bypasses();
   }
 
   /** The stored points. */
@@ -38,8 +55,8 @@ public final class Collisions {
     void read(List<Lookup> lookups) throws StatusException;
   }
 
-  /** The claims of the rows of one write. Close it when the write has succeeded or failed. */
-  public final class Claims implements AutoCloseable {
+  /** The claims of the rows of one write. */
+  final class Claims implements Permit {
     private volatile long finishedAs = Long.MAX_VALUE;
 
     private Claims() {}
@@ -78,7 +95,7 @@ public final class Collisions {
   public static void preview(List<? extends List<? extends SentRow>> devices) {
     try (Claims claims = new Collisions(0).new Claims()) {
       for (List<? extends SentRow> rows : devices) {
-        new DeviceHistory().admit(rows, null, /* bypassed= */ false, claims);
+        new DeviceHistory(0).admit(rows, null, claims);
       }
     }
   }
@@ -88,11 +105,12 @@ public final class Collisions {
    * blocks if it must read stored points.
    *
    * @param devices as from {@link SentRow#byDevice}
+   * @param tenures returns a number for a device. When it rises, the device's rows are forgotten.
    * @throws StatusException if the writer or the store does. Nothing must be written then.
    */
-  public Claims admit(List<? extends List<? extends SentRow>> devices, Writer writer, Store store)
+  Claims admit(List<? extends List<? extends SentRow>> devices, Writer writer, Store store, ToLongFunction<String> tenures)
       throws StatusException {
-    var admission = new Admission(writer);
+    var admission = new Admission(writer, tenures);
     try {
       for (List<? extends SentRow> rows : devices) {
         if (!admission.tryRows(rows, /* permitted= */ false, null)) {
@@ -113,6 +131,36 @@ public final class Collisions {
     }
   }
 
+  /** Notes the points of an entry, because a writer with exact times claims none. */
+  void written(LogEntry entry) {
+    if (entry instanceof LogEntry.Restricted restricted) {
+      written(restricted.entry());
+    } else if (entry instanceof LogEntry.InsertTablet tablet) {
+      written(tablet.device(), () -> times(tablet), tablet.columns());
+    } else if (entry instanceof LogEntry.InsertRows insert && histories.estimatedSize() > 0) {
+      for (LogEntry.Row row : insert.rows()) {
+        written(row.device(), () -> new long[] {row.time()}, row.columns());
+      }
+    }
+  }
+
+  private void written(String device, Supplier<long[]> times, List<SeriesSpec> columns) {
+    DeviceHistory history = histories.policy().getIfPresentQuietly(device);
+    if (history != null) {
+      synchronized (history) {
+        history.written(times, columns);
+      }
+    }
+  }
+
+  private static long[] times(LogEntry.InsertTablet tablet) {
+    try {
+      return TabletColumns.times(tablet);
+    } catch (MalformedTabletException refusedByItsRegion) {
+      return new long[0];
+    }
+  }
+
   /** Returns the memory of all histories. */
   long bytes() {
     return histories.policy().eviction().orElseThrow().weightedSize().orElseThrow();
@@ -123,6 +171,7 @@ public final class Collisions {
     final Claims claims = new Claims();
     final List<Lookup> lookups = new ArrayList<>(0);
     private final Writer writer;
+    private final ToLongFunction<String> tenures;
 
     /** Half of the memory is left for the devices that are above their share. */
     private final long deviceBytes =
@@ -130,7 +179,8 @@ public final class Collisions {
 
     private boolean decided;
 
-    Admission(Writer writer) {
+    Admission(Writer writer, ToLongFunction<String> tenures) {
+      this.tenures = tenures;
       this.writer = writer;
     }
 
@@ -150,14 +200,18 @@ public final class Collisions {
                 if (!permitted && (known == null || !writer.user().equals(known.user))) {
                   return known;
                 }
-                DeviceHistory history = known == null ? new DeviceHistory() : known;
-                history.user = writer.user();
-                decided = answer != null || !history.needsLookup(rows, writer.bypasses());
-                if (decided) {
-                  history.forget(rows, deviceBytes);
-                  history.admit(rows, answer, writer.bypasses(), claims);
-                } else if (permitted) {
-                  lookups.add(new Lookup(rows, history.lacksEnd(), finishedWrites.get()));
+                long tenure = tenures.applyAsLong(device);
+                DeviceHistory history =
+                    known == null || known.tenure < tenure ? new DeviceHistory(tenure) : known;
+                synchronized (history) {
+                  history.user = writer.user();
+                  decided = answer != null || !history.needsLookup(rows);
+                  if (decided) {
+                    history.forget(rows, deviceBytes);
+                    history.admit(rows, answer, claims);
+                  } else if (permitted) {
+                    lookups.add(history.lookup(rows, finishedWrites.get()));
+                  }
                 }
                 return history;
               });

@@ -1,5 +1,8 @@
 package io.sluice.datanode.write.collision;
 
+import io.sluice.storage.point.SeriesSpec;
+import io.sluice.datanode.write.collision.Origin.Place;
+import java.util.function.Supplier;
 import io.sluice.datanode.write.collision.Collisions.Claims;
 import io.sluice.datanode.write.collision.Lookup.Stored;
 import io.sluice.datanode.write.collision.RecentPoints.Point;
@@ -8,7 +11,10 @@ import java.util.List;
 /** Decides about the rows of one device, and remembers the recent ones. Not thread-safe. */
 final class DeviceHistory {
   /** This object, its entry in the cache, and the header of its key. */
-  private static final int OWN_BYTES = 200;
+  private static final int OWN_BYTES = 220;
+
+  /** Another node may have decided between two tenures, so a history serves only one. */
+  final long tenure;
 
   /** The last user who was found to be allowed to write to the device. */
   String user;
@@ -20,28 +26,47 @@ final class DeviceHistory {
 
   private boolean lacksEnd = true;
 
+  /** Whether a lookup has begun. Later points are not part of {@link #storedEnd}. */
+  private boolean hasAsked;
+
+  /** The points that were written since then without a claim lie before this time. */
+  private long unclaimedEnd = Long.MIN_VALUE;
+
   /**
    * Whether a row had dropped digits or names. Then a stored point does not show how it was sent.
    */
   private boolean inexact;
 
+  DeviceHistory(long tenure) {
+    this.tenure = tenure;
+  }
+
   int bytes() {
     return OWN_BYTES + recent.bytes();
   }
 
-  boolean lacksEnd() {
-    return lacksEnd;
+  Lookup lookup(List<? extends SentRow> rows, long finishedWrites) {
+    hasAsked = true;
+    return new Lookup(rows, lacksEnd, finishedWrites);
+  }
+
+  /** Notes points that were written, whether or not they were claimed here. */
+  void written(Supplier<long[]> times, List<SeriesSpec> columns) {
+    if (hasAsked) {
+      List<String> names = columns.stream().map(SeriesSpec::measurement).toList();
+      long last = recent.lastUnknown(times.get(), names);
+      unclaimedEnd = Math.max(unclaimedEnd, Math.min(last, Long.MAX_VALUE - 1) + 1);
+    }
   }
 
   /** Returns whether the decision about some row depends on the stored points. */
-  boolean needsLookup(List<? extends SentRow> rows, boolean bypassed) {
+  boolean needsLookup(List<? extends SentRow> rows) {
     noteInexact(rows);
     for (SentRow row : rows) {
-      if (row.origin.arrival()) {
-        continue;
-      }
-      boolean uncovered = isUncovered(row, bypassed);
-      if (!uncovered && !recent.has(row.time)) {
+      boolean uncovered = isUncovered(row);
+      if (uncovered && row.origin.arrival()) {
+        return true;
+      } else if (row.origin.arrival() || (!uncovered && !recent.has(row.time))) {
         continue;
       }
       for (int field = 0; field < row.names.size(); field++) {
@@ -61,8 +86,12 @@ final class DeviceHistory {
   }
 
   /** Returns whether the row could collide with a stored point that is not remembered. */
-  private boolean isUncovered(SentRow row, boolean bypassed) {
-    return inexact && (bypassed || row.time < storedEnd || row.time < recent.keptFrom());
+  private boolean isUncovered(SentRow row) {
+    boolean exact =
+        row.droppedNanos == 0 && row.origin.spelling() == 0 && row.origin.place() == Place.NAMED;
+    boolean forgotten = row.time < storedEnd || row.time < recent.keptFrom();
+    // An unclaimed point has an exact time too, so an exact row corrects it.
+    return exact ? inexact && forgotten : forgotten || row.time < unclaimedEnd;
   }
 
   /** Makes room for rows. What they can meet is kept, unless it is far too much. */
@@ -82,9 +111,9 @@ final class DeviceHistory {
    *
    * @param answer null if no stored point counts
    */
-  void admit(List<? extends SentRow> rows, Lookup answer, boolean bypassed, Claims claims) {
+  void admit(List<? extends SentRow> rows, Lookup answer, Claims claims) {
     noteInexact(rows);
-    if (answer != null && answer.asksForEnd() && lacksEnd) {
+    if (answer != null && answer.asksForEnd() && lacksEnd && hasAsked) {
       storedEnd = answer.end();
       lacksEnd = false;
     }
@@ -99,19 +128,19 @@ final class DeviceHistory {
                 && previousArrival == arrival
                 && previous.message == row.message
                 && previous.names.equals(row.names);
-        move(row, follows ? previous.time : arrival);
+        move(row, follows ? previous.time : arrival, answer);
         previous = row;
         previousArrival = arrival;
       } else if (answer != null || recent.has(row.time)) {
-        refuseCollisions(row, answer, isUncovered(row, bypassed));
+        refuseCollisions(row, answer, isUncovered(row));
       }
       recent.add(row, claims);
     }
   }
 
-  private void move(SentRow row, long from) {
+  private void move(SentRow row, long from, Lookup answer) {
     long time = from;
-    while (time - row.time < Collisions.MOVES_MAX && !isFreeFor(row, time)) {
+    while (time - row.time < Collisions.MOVES_MAX && !isFreeFor(row, time, answer)) {
       time++;
     }
     if (time - row.time >= Collisions.MOVES_MAX) {
@@ -121,11 +150,15 @@ final class DeviceHistory {
   }
 
   /** A row whose message is written again finds its own points. */
-  private boolean isFreeFor(SentRow row, long time) {
-    if (recent.has(time)) {
+  private boolean isFreeFor(SentRow row, long time, Lookup answer) {
+    if (answer != null || recent.has(time)) {
       for (String name : row.names) {
         Point old = recent.at(time, name);
-        if (old != null && !(isOfMessage(old, row) && old.index() == row.indexInMessage)) {
+        boolean taken =
+            old == null
+                ? answer != null && answer.isTaken(time, name)
+                : !isOfMessage(old, row) || old.index() != row.indexInMessage;
+        if (taken) {
           return false;
         }
       }
@@ -140,7 +173,7 @@ final class DeviceHistory {
       Refusal cause = null;
       if (old == null) {
         if (uncovered && stored == Stored.OTHER_VALUE) {
-          cause = row.origin.spelling() == 0 ? Refusal.TIME : Refusal.SPELLING;
+          cause = likelyCause(row);
         }
       } else if (stored != Stored.NOTHING || !old.claims().finishedBefore(answer)) {
         cause = clash(old, row, field);
@@ -149,6 +182,18 @@ final class DeviceHistory {
         row.refuse(row.names.get(field), cause);
       }
     }
+  }
+
+  /** Returns the cause for a row that meets a stored point whose origin is not known. */
+  private static Refusal likelyCause(SentRow row) {
+    if (row.origin.spelling() != 0) {
+      return Refusal.SPELLING;
+    }
+    return switch (row.origin.place()) {
+      case SHARED -> row.droppedNanos == 0 ? Refusal.TOPIC : Refusal.TIME;
+      case CHOSEN -> Refusal.CHOSEN_TIME;
+      case NAMED, ARRIVAL -> Refusal.TIME;
+    };
   }
 
   /** Returns null if a point of a row corrects or repeats the old one. */
@@ -160,14 +205,15 @@ final class DeviceHistory {
           : Refusal.TIME;
     } else if (old.origin().spelling() != origin.spelling()) {
       return Refusal.SPELLING;
-    } else if (old.origin().topic() == 0
-        || origin.topic() == 0
-        || old.valueHash() == Values.hash(row.value(field))) {
+    } else if (origin.topic() == 0
+        || (old.origin().topic() != 0 && old.valueHash() == Values.hash(row.value(field)))) {
       return null;
-    } else if (old.origin().topic() != origin.topic()) {
+    } else if (old.origin().topic() != 0 && old.origin().topic() != origin.topic()) {
       return Refusal.TOPIC;
+    } else if (origin.distinct() && isOfMessage(old, row)) {
+      return Refusal.MESSAGE;
     }
-    return origin.distinct() && isOfMessage(old, row) ? Refusal.MESSAGE : null;
+    return origin.place() == Place.CHOSEN ? Refusal.CHOSEN_TIME : null;
   }
 
   private static boolean isOfMessage(Point old, SentRow row) {

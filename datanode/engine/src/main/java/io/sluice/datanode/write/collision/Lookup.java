@@ -1,5 +1,9 @@
 package io.sluice.datanode.write.collision;
 
+import java.util.TreeSet;
+import java.util.Map;
+import java.util.HashMap;
+import java.util.BitSet;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -22,7 +26,16 @@ public final class Lookup {
   final long finishedWrites;
 
   private final NavigableMap<Long, List<SentRow>> byTime = new TreeMap<>();
-  private final Set<String> measurements = new HashSet<>();
+
+  /** The times from which rows search for a free timestamp. */
+  private final NavigableSet<Long> arrivals = new TreeSet<>();
+
+  /** Numbers the measurements for {@link #taken}. */
+  private final Map<String, Integer> measurements = new HashMap<>();
+
+  /** The measurements that have a point at a time to which a row could move. */
+  private final Map<Long, BitSet> taken = new HashMap<>();
+
   private final IdentityHashMap<SentRow, Stored[]> found = new IdentityHashMap<>();
   private final boolean asksForEnd;
 
@@ -42,7 +55,10 @@ public final class Lookup {
     this.finishedWrites = finishedWrites;
     for (SentRow row : rows) {
       byTime.computeIfAbsent(row.time, time -> new ArrayList<>(1)).add(row);
-      measurements.addAll(row.names);
+      if (row.origin.arrival()) {
+        arrivals.add(row.time);
+      }
+      row.names.forEach(name -> measurements.putIfAbsent(name, measurements.size()));
     }
   }
 
@@ -51,11 +67,29 @@ public final class Lookup {
   }
 
   public Set<String> measurements() {
-    return Collections.unmodifiableSet(measurements);
+    return Collections.unmodifiableSet(measurements.keySet());
   }
 
-  public NavigableSet<Long> times() {
-    return Collections.unmodifiableNavigableSet(byTime.navigableKeySet());
+  /** Returns the first time of interest. */
+  public long first() {
+    return byTime.firstKey();
+  }
+
+  /** Returns the last time of interest. */
+  public long last() {
+    return arrivals.isEmpty()
+        ? byTime.lastKey()
+        : Math.max(byTime.lastKey(), arrivals.last() + Collisions.MOVES_MAX - 1);
+  }
+
+  /** Returns the next time of interest, or null. */
+  public Long after(long time) {
+    return time < last() && isReachable(time + 1) ? Long.valueOf(time + 1) : byTime.higherKey(time);
+  }
+
+  private boolean isReachable(long time) {
+    Long arrival = arrivals.floor(time);
+    return arrival != null && time - arrival < Collisions.MOVES_MAX;
   }
 
   /** Returns whether the answer must include {@link #setEnd}. */
@@ -70,6 +104,14 @@ public final class Lookup {
 
   /** Tells the values of some measurements at a time. The function returns null for the others. */
   public void add(long time, Function<String, Object> values) {
+    if (isReachable(time)) {
+      measurements.forEach(
+          (name, number) -> {
+            if (values.apply(name) != null) {
+              taken.computeIfAbsent(time, first -> new BitSet()).set(number);
+            }
+          });
+    }
     for (SentRow row : byTime.getOrDefault(time, List.of())) {
       for (int field = 0; field < row.names.size(); field++) {
         Object stored = values.apply(row.names.get(field));
@@ -83,6 +125,12 @@ public final class Lookup {
 
   long end() {
     return end;
+  }
+
+  /** Returns whether a series has a point at a time to which a row could move. */
+  boolean isTaken(long time, String name) {
+    BitSet names = taken.get(time);
+    return names != null && names.get(measurements.get(name));
   }
 
   Stored at(SentRow row, int field) {

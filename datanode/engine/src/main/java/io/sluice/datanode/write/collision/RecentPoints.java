@@ -1,5 +1,6 @@
 package io.sluice.datanode.write.collision;
 
+import java.util.HashSet;
 import io.sluice.datanode.write.collision.Collisions.Claims;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -43,15 +44,39 @@ final class RecentPoints {
       int droppedNanos, Origin origin, long valueHash, long message, int index, Claims claims) {}
 
   /** The points of one timestamp. */
-  private sealed interface Slot {}
+  private sealed interface Slot {
+    boolean hasAll(List<String> asked);
+
+    boolean isBeingWritten();
+  }
 
   /** The points of one row. Like rows of one write share an instance if they have no hashes. */
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
   private record Row(
       List<String> names, long[] hashes, Origin origin, long message, int index, Claims claims)
-      implements Slot {}
+      implements Slot {
+    @Override
+    public boolean hasAll(List<String> asked) {
+      return names.equals(asked) || new HashSet<>(names).containsAll(asked);
+    }
 
-  private record Points(Map<String, Point> byName) implements Slot {}
+    @Override
+    public boolean isBeingWritten() {
+      return !claims.isFinished();
+    }
+  }
+
+  private record Points(Map<String, Point> byName) implements Slot {
+    @Override
+    public boolean hasAll(List<String> asked) {
+      return byName.keySet().containsAll(asked);
+    }
+
+    @Override
+    public boolean isBeingWritten() {
+      return byName.values().stream().anyMatch(point -> !point.claims().isFinished());
+    }
+  }
 
   int bytes() {
     return bytes + sharedBytes;
@@ -64,6 +89,22 @@ final class RecentPoints {
 
   boolean has(long time) {
     return find(time) >= 0;
+  }
+
+  /** Returns the latest of some times at which a name has no point; MIN_VALUE if there is none. */
+  @SuppressWarnings("ReferenceEquality") // Like rows share a slot, which is then checked once.
+  long lastUnknown(long[] asked, List<String> names) {
+    long last = Long.MIN_VALUE;
+    Slot complete = null;
+    for (long time : asked) {
+      int slot = find(time);
+      if (slot >= 0 && (slots[slot] == complete || slots[slot].hasAll(names))) {
+        complete = slots[slot];
+      } else {
+        last = Math.max(last, time);
+      }
+    }
+    return last;
   }
 
   /** Returns null if there is no such point. */
@@ -135,8 +176,9 @@ final class RecentPoints {
   void forget(long needed, long bytesMax) {
     int count = 0;
     while (count < size && (times[count] < needed ? bytes() > bytesMax : bytes() > BYTES_MAX)) {
-      // The latest slot stays if it can, so that the next row shares its names.
-      if (count == size - 1 && bytes() <= BYTES_MAX) {
+      // The latest slot stays if it can, so that the next row shares its names. So does a point
+      // that a lookup cannot find yet.
+      if ((count == size - 1 || slots[count].isBeingWritten()) && bytes() <= BYTES_MAX) {
         break;
       }
       bytes -= slotBytes[count++];

@@ -21,6 +21,9 @@ enum Refusal {
       "was refused, because its message has another value for this series and time. Give each"
           + " reading its own timestamp, or its own path with a rule such as path ="
           + " root.plant.{tag}"),
+  CHOSEN_TIME(
+      "was refused, because it would replace another value of its metric. Give each value its own"
+          + " timestamp, or set timestamps in a rule"),
   NO_FREE_TIME(
       "was refused, because it has no timestamp and the next "
           + Collisions.MOVES_MAX

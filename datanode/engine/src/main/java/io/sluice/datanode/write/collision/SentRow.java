@@ -130,6 +130,11 @@ public abstract class SentRow {
     return firstRefusal.text(device + "." + firstRefused, time, precision);
   }
 
+  /** Returns null unless the row collides. */
+  final Refusal firstRefusal() {
+    return firstRefusal;
+  }
+
   final boolean refuses(String name) {
     return refused != null && refused.contains(name);
   }

@@ -8,12 +8,17 @@ import org.apache.tsfile.utils.Binary;
 final class Values {
   private Values() {}
 
+  /** Stands for a long text that was sent to another node. */
+  record TextHash(long hash) {}
+
   /** Returns a number that is equal for values that were sent alike. */
   static long hash(Object sent) {
     if (sent instanceof Double number) {
       return Double.doubleToLongBits(number);
     } else if (sent instanceof Long number) {
       return number;
+    } else if (sent instanceof TextHash text) {
+      return text.hash();
     }
     return sent instanceof Binary bytes
         ? Origin.hash(bytes.getValues())
@@ -22,7 +27,9 @@ final class Values {
 
   /** Returns whether a value becomes {@code stored} in the type of its series. */
   static boolean isStoredAs(Object sent, Object stored) {
-    if (sent.getClass() == stored.getClass()) {
+    if (sent instanceof TextHash text) {
+      return text.hash() == hash(stored);
+    } else if (sent.getClass() == stored.getClass()) {
       return sent.equals(stored);
     }
     String sentText = text(sent);

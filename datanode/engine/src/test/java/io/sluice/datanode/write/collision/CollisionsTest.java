@@ -26,11 +26,6 @@ class CollisionsTest {
     public List<? extends SentRow> permitted(List<? extends SentRow> rows) {
       return user.equals("guest") ? List.of() : rows;
     }
-
-    @Override
-    public boolean bypasses() {
-      return false;
-    }
   }
 
   private static SentRow row(String device, long micros, String name, double value) {
@@ -66,11 +61,12 @@ class CollisionsTest {
             lookups++;
             var points = points(lookup.device());
             lookup.setEnd(points.isEmpty() ? Long.MIN_VALUE : points.lastKey() + 1);
-            lookup
-                .times()
-                .forEach(time -> lookup.add(time, points.getOrDefault(time, Map.of())::get));
+            for (Long time = lookup.first(); time != null; time = lookup.after(time)) {
+              lookup.add(time, points.getOrDefault(time, Map.of())::get);
+            }
           }
-        });
+        },
+        device -> 1);
   }
 
   /** Writes rows of one value, and returns whether each was accepted. */
@@ -146,6 +142,49 @@ class CollisionsTest {
 
     assertThat(write(rows).indexOf(false)).isEqualTo(Collisions.MOVES_MAX);
     assertThat(points("d")).hasSize(Collisions.MOVES_MAX);
+  }
+
+  @Test
+  void rowsWithoutATimeSkipStoredPointsAndFindTheirPlacesAgain() throws Exception {
+    write(row(5_000, 1), row(6_000, 2), row(8_000, 4), row("d", 7_000, "w", 0));
+    collisions = new Collisions(BYTES_MAX);
+
+    for (int attempt = 0; attempt < 2; attempt++) {
+      write(untimed(1, 0, 3), untimed(1, 1, 5));
+    }
+
+    assertThat(points("d").values())
+        .map(point -> point.get("v"))
+        .containsExactly(1.0, 2.0, 3.0, 4.0, 5.0);
+  }
+
+  @Test
+  void afterARestartOnlyANamedPlaceReplacesAnotherValue() throws Exception {
+    write(placed(Origin.Place.NAMED, 1));
+    for (Origin.Place place : List.of(Origin.Place.SHARED, Origin.Place.CHOSEN)) {
+      collisions = new Collisions(BYTES_MAX);
+      assertThat(write(placed(place, 2), placed(place, 1))).containsExactly(false, true);
+    }
+    assertThat(write(placed(Origin.Place.CHOSEN, 2))).containsExactly(false);
+    assertThat(write(placed(Origin.Place.SHARED, 2))).containsExactly(true);
+
+    collisions = new Collisions(BYTES_MAX);
+    assertThat(write(placed(Origin.Place.NAMED, 3))).containsExactly(true);
+  }
+
+  private static SentRow placed(Origin.Place place, double value) {
+    return SentRow.of("d", 5, 0, List.of("v"), List.of(value), new Origin(place, 0, 1, false));
+  }
+
+  @Test
+  void aPointThatIsBeingWrittenIsNotForgotten() throws Exception {
+    collisions = new Collisions(1_200);
+    try (var _ = admit("root", List.of(row(5_250, 1)))) {
+      for (int ms = 6; ms < 9; ms++) {
+        write(row(ms * 1_000 + 250, 1));
+      }
+      assertThat(write(row(5_500, 2))).containsExactly(false);
+    }
   }
 
   @Test

@@ -32,6 +32,9 @@ final class PlainJson {
   /** The {@link Origin#topic} of the current reading. */
   private long topic;
 
+  /** The place of the current reading if it has a timestamp. */
+  private Origin.Place place;
+
   /** Lets the rows of consecutive readings share one string. */
   private String lastDevice;
 
@@ -45,11 +48,13 @@ final class PlainJson {
    */
   void begin(String topicName, JsonNode reading) {
     topic = Origin.hash(topicName);
+    place = Origin.Place.NAMED;
     if (reading.has(UNNAMED) || reading.has("Value")) {
       for (Map.Entry<String, JsonNode> member : reading.properties()) {
         if (member.getValue().isTextual() && !member.getKey().equalsIgnoreCase(UNNAMED)) {
           // An even number keeps the sum from becoming 0.
           topic += 2 * Origin.hash(member.getKey() + "=" + member.getValue().textValue());
+          place = Origin.Place.SHARED;
         }
       }
     }
@@ -118,7 +123,7 @@ final class PlainJson {
   private void add(Row row, String device, ReadingTime time) throws MalformedPayloadException {
     if (!row.names.isEmpty()) {
       long timestamp = time.timestamp().getAsLong();
-      var origin = new Origin(time.arrival(), 0, topic, /* distinct= */ true);
+      var origin = new Origin(time.arrival() ? Origin.Place.ARRIVAL : place, 0, topic, /* distinct= */ true);
       rows.add(new TypedRow(device, false, timestamp, row.names, row.types, row.values));
       sent.add(SentRow.of(device, timestamp, time.droppedNanos(), row.names, row.values, origin));
       Limits.checkRows(rows.size());

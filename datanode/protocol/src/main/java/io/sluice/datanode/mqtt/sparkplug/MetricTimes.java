@@ -1,5 +1,6 @@
 package io.sluice.datanode.mqtt.sparkplug;
 
+import java.util.function.LongConsumer;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.sluice.datanode.mqtt.rule.Rule;
@@ -29,7 +30,7 @@ final class MetricTimes {
   private record Key(String edgeNode, String device, Object id, String member) {}
 
   /**
-   * The first value that had the latest timestamp of a metric.
+   * The first value and quality that had the latest timestamp of a metric.
    *
    * @param changedMs the timestamp of the first message that had another value; {@link
    *     Long#MAX_VALUE} if none had
@@ -75,11 +76,16 @@ final class MetricTimes {
     private final Map<Key, First> pending = new HashMap<>();
     private final List<Map.Entry<Key, First>> changes = new ArrayList<>();
 
-    /** Returns a payload with the timestamps under which its values are stored. */
+    /**
+     * Returns a payload with the timestamps under which its values are stored.
+     *
+     * @param chosen gets the timestamps that may belong to another value of their metric
+     */
     SparkplugPayload apply(
         SparkplugTopic topic,
         SparkplugPayload payload,
         Rule.Timestamps source,
+        LongConsumer chosen,
         Consumer<String> notices) {
       String edgeNode = topic.edgeNode();
       List<Metric> metrics = new ArrayList<>(payload.metrics().size());
@@ -88,17 +94,20 @@ final class MetricTimes {
             switch (metric.stored() && !metric.historical() ? source : Rule.Timestamps.METRIC) {
               case METRIC -> metric.time();
               case MESSAGE -> payload.timeMs();
-              case AUTO -> choose(edgeNode, topic.device(), metric, payload.timeMs());
+              case AUTO -> choose(edgeNode, topic.device(), metric, payload.timeMs(), chosen);
             };
-        if (source == Rule.Timestamps.AUTO && time != metric.time()) {
-          notices.accept(NOTICE);
+        if (time != metric.time()) {
+          chosen.accept(time);
+          if (source == Rule.Timestamps.AUTO) {
+            notices.accept(NOTICE);
+          }
         }
         metrics.add(metric.at(time));
       }
       return new SparkplugPayload(payload.timeMs(), payload.seq(), metrics, payload.problem());
     }
 
-    private long choose(String edgeNode, String device, Metric metric, long sentMs) {
+    private long choose(String edgeNode, String device, Metric metric, long sentMs, LongConsumer chosen) {
       if (sentMs == Metric.NO_TIME) {
         return metric.time();
       }
@@ -112,9 +121,13 @@ final class MetricTimes {
           metric.value() instanceof Double number
               ? Double.doubleToLongBits(number)
               : String.valueOf(metric.value()).hashCode();
-      var own = new First(metric.time(), hash, sentMs, Long.MAX_VALUE, /* ticks= */ false);
+      var own = new First(metric.time(), 31 * hash + metric.quality(), sentMs, Long.MAX_VALUE, /* ticks= */ false);
       First known = pending.getOrDefault(key, firsts.getIfPresent(key));
       First first = known == null ? own : known.followedBy(own);
+      if (!first.ticks() && sentMs != metric.time()) {
+        // Only the stored point can tell whether this timestamp stood still before it was first seen.
+        chosen.accept(metric.time());
+      }
       put(key, first);
       if (metric.name() != null && metric.alias() != null) {
         put(new Key(edgeNode, device, metric.alias(), metric.member()), first);

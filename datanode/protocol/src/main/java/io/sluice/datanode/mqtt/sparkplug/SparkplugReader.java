@@ -1,5 +1,9 @@
 package io.sluice.datanode.mqtt.sparkplug;
 
+import java.util.function.LongSupplier;
+import io.sluice.datanode.write.collision.Origin;
+import java.util.HashMap;
+import java.util.Map;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeScale;
@@ -161,19 +165,21 @@ public final class SparkplugReader {
     if (delivery.payload() == null) {
       Transition.Result result =
           absence.apply(node, null, Transition.ofSilence(node, circumstances));
-      return new Effect(id, result.node(), rows(id, rule, result, Set.of()), result.notice(), 0);
+      return new Effect(id, result.node(), rows(id, rule, result, Map.of(), Set.of()), result.notice(), 0);
     }
     Set<String> notices = new HashSet<>();
+    Map<Long, Origin.Place> places = Map.of();
     Transition.Result result;
     try {
-      SparkplugPayload payload =
-          convertTimes(
-              known.times().apply(topic, decode(delivery, memory), rule.timestamps(), notices::add),
-              paths.precision());
+      Set<Long> chosenMs = new HashSet<>();
+      SparkplugPayload timed =
+          known.times().apply(topic, decode(delivery, memory), rule.timestamps(), chosenMs::add, notices::add);
+      SparkplugPayload payload = convertTimes(timed, paths.precision());
       // An ignored message still has a sequence number.
       if (ignored) {
         payload = new SparkplugPayload(payload.timeMs(), payload.seq(), List.of(), null);
       }
+      places = places(payload, timed, chosenMs, circumstances.arrival());
       var message = new Reordering.Received(topic, payload, circumstances);
       result = absence.apply(node, message, Reordering.apply(node, message));
     } catch (MalformedPayloadException e) {
@@ -182,8 +188,27 @@ public final class SparkplugReader {
     // An ignored message can release the values of others.
     boolean storesNothing =
         ignored && result.points().stream().allMatch(point -> point.name().equals(Quality.ONLINE));
-    Payload rows = storesNothing ? null : rows(id, rule, result, notices);
+    Payload rows = storesNothing ? null : rows(id, rule, result, places, notices);
     return new Effect(id, result.node(), rows, result.notice(), result.unresolved());
+  }
+
+  /**
+   * Returns the timestamps of a payload that its sender has not clearly named.
+   *
+   * @param inMs the same metrics before their times were converted
+   */
+  private static Map<Long, Origin.Place> places(
+      SparkplugPayload payload, SparkplugPayload inMs, Set<Long> chosenMs, LongSupplier arrival) {
+    Map<Long, Origin.Place> places = new HashMap<>();
+    for (int i = 0; i < payload.metrics().size(); i++) {
+      Metric metric = payload.metrics().get(i);
+      if (metric.stored() && metric.time() == Metric.NO_TIME) {
+        places.put(arrival.getAsLong(), Origin.Place.ARRIVAL);
+      } else if (chosenMs.contains(inMs.metrics().get(i).time())) {
+        places.putIfAbsent(metric.time(), Origin.Place.CHOSEN);
+      }
+    }
+    return places;
   }
 
   private SparkplugPayload decode(Delivery delivery, Memory memory)
@@ -200,11 +225,10 @@ public final class SparkplugReader {
     return payload;
   }
 
-  private Payload rows(String edgeNode, Rule rule, Transition.Result result, Set<String> notices) {
-
+  private Payload rows(String edgeNode, Rule rule, Transition.Result result, Map<Long, Origin.Place> places, Set<String> notices) {
     try {
       String path = paths.path(rule.edgeNodePath(), birthTopic(edgeNode));
-      return SparkplugRows.of(edgeNode, path, result.points(), paths.precision(), result.problem())
+      return SparkplugRows.of(edgeNode, path, result.points(), places, paths.precision(), result.problem())
           .with(notices);
     } catch (MalformedPayloadException e) {
       return Payload.malformed(e.getMessage());

@@ -28,6 +28,7 @@ public final class SparkplugRows {
   private final Map<String, String> devices = new HashMap<>();
 
   private final String edgeNode;
+  private final Map<Long, Origin.Place> places;
   private final TimeScale scale;
 
   /** {@code source} tells apart the metrics that can get one path. */
@@ -35,19 +36,25 @@ public final class SparkplugRows {
 
   private record Open(TypedRow row, Set<String> names) {}
 
-  private SparkplugRows(String edgeNode, TimeScale scale) {
+  private SparkplugRows(String edgeNode, Map<Long, Origin.Place> places, TimeScale scale) {
+    this.places = places;
     this.edgeNode = edgeNode;
     this.scale = scale;
   }
 
-  /** Returns the rows below the path of the edge node. */
+  /**
+   * Returns the rows below the path of the edge node.
+   *
+   * @param places by timestamp, except for those that the sender has named
+   */
   static Payload of(
       String edgeNode,
       String nodePath,
       List<Point> points,
+      Map<Long, Origin.Place> places,
       TimePrecision precision,
       String problem) {
-    SparkplugRows rows = new SparkplugRows(edgeNode, TimeScale.fromMs(precision));
+    SparkplugRows rows = new SparkplugRows(edgeNode, places, TimeScale.fromMs(precision));
     String cause = problem;
     String rejected = null;
     for (Point point : points) {
@@ -116,7 +123,11 @@ public final class SparkplugRows {
     // A row cannot have two values of one series.
     if (row == null || row.names().contains(measurement)) {
       long topic = Origin.hash(edgeNode + "/" + key.source());
-      origins.add(new Origin(false, 0, topic, /* distinct= */ row != null && !isMark(point)));
+      Origin.Place place =
+          row != null && isMark(point)
+              ? Origin.Place.NAMED
+              : places.getOrDefault(point.time(), Origin.Place.NAMED);
+      origins.add(new Origin(place, 0, topic, /* distinct= */ row != null && !isMark(point)));
       row =
           new Open(
               new TypedRow(
