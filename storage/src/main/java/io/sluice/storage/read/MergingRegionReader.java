@@ -24,9 +24,12 @@ import org.apache.tsfile.read.common.block.TsBlock;
  * Thread-safe; what it returns is not.
  */
 public final class MergingRegionReader implements RegionReader {
+  private static final int FLUSHED_HEAP_PART = 8;
+
   private final SealedFileReader files;
   private final FileKnowledge knowledge;
   private final ReadOptions options;
+  private final ViewScans scans = new ViewScans(Runtime.getRuntime().maxMemory() / FLUSHED_HEAP_PART);
 
   /**
    * @param files stays the caller's to close
@@ -46,7 +49,7 @@ public final class MergingRegionReader implements RegionReader {
   public RowBlocks scan(RegionView view, ScanRequest request) throws StatusException {
     Reservation memory = Reservation.open();
     try {
-      return new ScannedRows(view, open(view, request, memory), request.limitRows(), memory);
+      return scans.open(view, open(view, request, memory), request.limitRows(), memory);
     } catch (RuntimeException | Error e) {
       view.close();
       throw e;
@@ -79,12 +82,6 @@ public final class MergingRegionReader implements RegionReader {
     return row.build();
   }
 
-  /** Where a scan's blocks come from. */
-  interface NextRows {
-    /** The next rows, at most {@code rowsMax} of them; null at the end. */
-    TsBlock next(long rowsMax) throws StatusException;
-  }
-
   @Override
   public TsBlock summarize(RegionView view, SummaryScan request) throws StatusException {
     ScanOrder order = ScanOrder.of(request.firstIn() == ScanOrder.DESCENDING);
@@ -104,42 +101,5 @@ public final class MergingRegionReader implements RegionReader {
     return files.mayHold(series.device()).test(key)
         ? files.chunks(key, series).stream().map(ChunkSpan::type).findFirst()
         : Optional.empty();
-  }
-
-  private static final class ScannedRows implements RowBlocks {
-    private final RegionView view;
-    private final NextRows rows;
-    private final Reservation memory;
-    private long left;
-    private boolean closed;
-
-    ScannedRows(RegionView view, NextRows rows, long limitRows, Reservation memory) {
-      this.memory = memory;
-      this.view = view;
-      this.rows = rows;
-      this.left = limitRows == 0 ? Long.MAX_VALUE : limitRows;
-    }
-
-    @Override
-    public TsBlock next() throws StatusException {
-      if (closed) {
-        throw new IllegalStateException("these rows are closed");
-      }
-      if (left == 0) {
-        return null;
-      }
-      TsBlock block = rows.next(left);
-      left = block == null ? 0 : left - block.getPositionCount();
-      return block;
-    }
-
-    @Override
-    public void close() {
-      if (!closed) {
-        closed = true;
-        memory.close();
-        view.close();
-      }
-    }
   }
 }

@@ -13,7 +13,7 @@ import org.apache.tsfile.read.common.block.TsBlock;
  * Reads rows of few series, and holds a decoded page of each so that nothing is read twice. If
  * these pages are too large for the query, {@link WideRows} continues. Not thread-safe.
  */
-final class NarrowRows implements MergingRegionReader.NextRows {
+final class NarrowRows implements NextRows {
   /** The pages may use one in this many bytes of a query's limit. */
   private static final int MEMORY_PART = 3;
 

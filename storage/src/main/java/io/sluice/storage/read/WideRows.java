@@ -20,7 +20,7 @@ import org.apache.tsfile.read.common.block.TsBlock;
  * it remembers only the last time, so pages are decoded again unless the cache has them. Not
  * thread-safe.
  */
-final class WideRows implements MergingRegionReader.NextRows {
+final class WideRows implements NextRows {
   /** Heap for a value with its key, which is held twice: gathered, and in the block. */
   private static final int POINT_BYTES = 2 * Long.BYTES + 9;
 

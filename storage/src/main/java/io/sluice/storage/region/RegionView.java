@@ -123,6 +123,9 @@ public interface RegionView extends AutoCloseable {
     }
   }
 
+  /** A memtable that only views keep on the heap. All of them return equal instances. */
+  record Flushed(Object table, long bytes) {}
+
   /** One memtable, open or being flushed. */
   interface Memory {
     /** Returns a log index below all its rows, as {@link SealedFile#start} does. */
@@ -150,6 +153,11 @@ public interface RegionView extends AutoCloseable {
     /** Returns the most points that {@link #points} copies, for estimates of memory. */
     default long copiedPoints(SeriesKey key) {
       return 0;
+    }
+
+    /** Returns the memtable if it has been flushed since the view was taken. */
+    default Optional<Flushed> flushed() {
+      return Optional.empty();
     }
 
     /** Like {@link #points}, but may omit all points except the latest. */

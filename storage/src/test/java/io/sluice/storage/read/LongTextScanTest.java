@@ -1,5 +1,7 @@
 package io.sluice.storage.read;
 
+import io.sluice.storage.tsfile.read.FileKey;
+import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.memory.Reservation;
@@ -70,6 +72,40 @@ class LongTextScanTest {
     assertThat(allBytes).isEqualTo((long) series * rows * TEXT_BYTES);
     assertThat(account.peakBytes).isBetween(3L * MB, (long) peakMbMax * MB);
     assertThat(account.bytes).isZero();
+  }
+
+  /** The index has two texts of each series. More than 65,536 series need inner nodes. */
+  @ParameterizedTest
+  @CsvSource({"40, 100000", "70000, 30"})
+  void theIndexOfADeviceIsCounted(int series, int textBytes) throws Exception {
+    Binary[] text = {new Binary(new byte[textBytes])};
+    var points = new PointBatch(TSDataType.TEXT, new long[] {1}, text, 1);
+    List<SealedFileWriter.Column> columns =
+        IntStream.range(100_000, 100_000 + series)
+            .mapToObj(
+                i -> new SeriesSpec("s" + i, TSDataType.TEXT, TSEncoding.PLAIN, CompressionType.LZ4))
+            .map(spec -> new SealedFileWriter.Column(spec, points))
+            .toList();
+    Path file = folder.resolve("1.tsfile");
+    SealedFileWriter.Facts facts =
+        new TsFileSealer(SealOptions.DEFAULT)
+            .write(
+                file,
+                List.of(
+                        new SealedFileWriter.DevicePoints("root.a.few", false, columns.subList(0, 1)),
+                        new SealedFileWriter.DevicePoints("root.a.many", false, columns))
+                    .iterator());
+    var key = new FileKey(file, facts.lengthBytes(), facts.crc32c());
+    var few = new CountingAccount(MB);
+    var many = new CountingAccount(MB);
+
+    try (var files = new SealedFileReader(ReadCacheOptions.DEFAULT)) {
+      Reservation.of(few).run(() -> files.chunks(key, new SeriesKey("root.a.few", "s100000")));
+      Reservation.of(many).run(() -> files.chunks(key, new SeriesKey("root.a.many", "s100000")));
+    }
+
+    assertThat(few.peakBytes).isBetween(4L * textBytes, 4L * (textBytes + 50));
+    assertThat(many.peakBytes).isBetween(4L * series * textBytes, 4L * series * (textBytes + 50));
   }
 
   private FakeRegionView viewOf(int series, int rows, List<SeriesKey> keys) throws Exception {

@@ -31,6 +31,7 @@ public final class MemTable {
   private volatile long bytes;
   private volatile long points;
   private volatile long rows;
+  private volatile boolean flushed;
   private long series;
   private long lastMs = Long.MIN_VALUE;
 
@@ -133,6 +134,15 @@ public final class MemTable {
   /** Counts the series that have points. Nothing may be appended meanwhile. */
   public long series() {
     return series;
+  }
+
+  /** Notes that its points are in a file, so that the budget of memtables no longer counts it. */
+  public void markFlushed() {
+    flushed = true;
+  }
+
+  public boolean isFlushed() {
+    return flushed;
   }
 
   public boolean empty() {

@@ -432,6 +432,7 @@ final class RegionMemory {
       idle = sealing.isEmpty() && openFirst == NONE;
       lock.notifyAll();
     }
+    range.points().routes().forEach(rows -> rows.table.markFlushed());
     budget.left(range.points().bytes());
     streamed.flushed(range.points());
     budget.evictSpare();

@@ -60,6 +60,11 @@ final class StoreView implements RegionView {
     }
 
     @Override
+    public Optional<Flushed> flushed() {
+      return table.isFlushed() ? Optional.of(new Flushed(table, table.bytes())) : Optional.empty();
+    }
+
+    @Override
     public PointBatch lastPoints(SeriesKey key) {
       return table.lastPoint(key, start, appliedIndex);
     }

@@ -46,7 +46,7 @@ public final class OpenTsFile implements FileBytes, AutoCloseable {
   private final FileChannel channel;
   private final long lengthBytes;
   private final Filler filler;
-  private TsFileSequenceReader index;
+  private IndexReader index;
   private Definitions definitions;
 
   /** Null unless reads are verified block by block. */
@@ -105,12 +105,12 @@ public final class OpenTsFile implements FileBytes, AutoCloseable {
   /** Index entries of a device's series with their chunks; empty when it is not in the file. */
   List<TimeseriesMetadata> series(IDeviceID device) throws IOException {
     return indexed(
-        reader -> {
-          // The library throws a NullPointerException for an unknown first segment.
-          Set<String> segments = reader.readFileMetadata().getTableMetadataIndexNodeMap().keySet();
-          boolean known = segments.contains(device.getTableName()) || segments.contains("");
-          return known ? reader.getDeviceTimeseriesMetadata(device) : List.of();
-        });
+        reader -> reader.mayHold(device) ? reader.getDeviceTimeseriesMetadata(device) : List.of());
+  }
+
+  /** Returns a limit for the bytes that {@link #series} reads. */
+  long seriesBytes(IDeviceID device) throws IOException {
+    return indexed(reader -> reader.entryBytes(device));
   }
 
   /** Returns the definitions that the chunks do not show. Only a compact file has any. */
@@ -322,17 +322,17 @@ public final class OpenTsFile implements FileBytes, AutoCloseable {
    * Opens the library's reader. It cannot find every device of a version 3 file by name, so only
    * {@link IndexWalk} reads those.
    */
-  private TsFileSequenceReader reader() throws IOException {
+  private IndexReader reader() throws IOException {
     long rootOffset = indexRootOffset();
     if (version() != TSFileConfig.VERSION_NUMBER) {
       throw new CorruptFileException(path, "it has format version 3, which only LOAD can read");
     }
     int rootBytes = (int) (lengthBytes - MAGIC.remaining() - Integer.BYTES - rootOffset);
-    return new TsFileSequenceReader(new ChannelInput(this, channel), rootOffset, rootBytes);
+    return new IndexReader(new ChannelInput(this, channel), rootOffset, rootBytes);
   }
 
   private interface IndexRead<T> {
-    T from(TsFileSequenceReader reader) throws IOException;
+    T from(IndexReader reader) throws IOException;
   }
 
   private synchronized <T> T indexed(IndexRead<T> read) throws IOException {

@@ -172,7 +172,9 @@ public final class SealedFileReader implements AutoCloseable {
     }
     if (device == null) {
       try (Reservation parsing = Reservation.open()) {
-        parsing.add((long) PARSED_SERIES_BYTES * deviceSeries.getAsInt());
+        // The entries hold texts, which exist twice while they are parsed.
+        long entryBytes = load(file, open -> open.seriesBytes(DeviceIds.of(series.device())));
+        parsing.add((long) PARSED_SERIES_BYTES * deviceSeries.getAsInt() + 2 * entryBytes);
         device = load(file, open -> readIndex(open, file, series));
       }
     }
