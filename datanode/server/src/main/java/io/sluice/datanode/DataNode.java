@@ -1,7 +1,5 @@
 package io.sluice.datanode;
 
-import io.sluice.datanode.internal.server.PointClaims;
-import io.sluice.datanode.internal.client.ClusterLeaders;
 import io.sluice.common.config.ClientTlsParameters;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.config.MqttParameters;
@@ -35,10 +33,12 @@ import io.sluice.datanode.continuous.StartedRuns;
 import io.sluice.datanode.engine.Engine;
 import io.sluice.datanode.ingest.IngestThreads;
 import io.sluice.datanode.internal.client.ClusterCollectors;
+import io.sluice.datanode.internal.client.ClusterLeaders;
 import io.sluice.datanode.internal.client.ClusterTasks;
 import io.sluice.datanode.internal.client.ReceivingCluster;
 import io.sluice.datanode.internal.client.ScrubbedCluster;
 import io.sluice.datanode.internal.server.InternalService;
+import io.sluice.datanode.internal.server.PointClaims;
 import io.sluice.datanode.join.ClientAuthority;
 import io.sluice.datanode.join.CloudAuthority;
 import io.sluice.datanode.join.JoinAnswers;
@@ -176,7 +176,12 @@ public final class DataNode implements AutoCloseable {
         });
     QueryMemory memory = new QueryMemory(node.options.queries());
     var checks = new NodeChecks(node, cluster, regions, pipes, problems);
-    serveNodes(pipes, tasks, checks, engine.claims(), resources.add(engine.continuousRuns(memory, node.clock)));
+    serveNodes(
+        pipes,
+        tasks,
+        checks,
+        engine.claims(),
+        resources.add(engine.continuousRuns(memory, node.clock)));
     // DELETE DATABASE took this node for stopped until its internal port opened (ADR 37).
     cluster.awaitCurrentCatalog();
     cluster.awaitOwnSecret(node.tls.secret(), node.clock);
@@ -388,7 +393,11 @@ public final class DataNode implements AutoCloseable {
   }
 
   private void serveNodes(
-      PipeService pipes, BackgroundTasks tasks, NodeChecks checks, PointClaims claims, StartedRuns continuousQueries)
+      PipeService pipes,
+      BackgroundTasks tasks,
+      NodeChecks checks,
+      PointClaims claims,
+      StartedRuns continuousQueries)
       throws IOException {
     MetadataVersionWatch versions = resources.add(watchMetadataVersions(pipes));
     InternalService service =

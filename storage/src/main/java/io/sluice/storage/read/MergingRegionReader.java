@@ -29,7 +29,8 @@ public final class MergingRegionReader implements RegionReader {
   private final SealedFileReader files;
   private final FileKnowledge knowledge;
   private final ReadOptions options;
-  private final ViewScans scans = new ViewScans(Runtime.getRuntime().maxMemory() / FLUSHED_HEAP_PART);
+  private final ViewScans scans =
+      new ViewScans(Runtime.getRuntime().maxMemory() / FLUSHED_HEAP_PART);
 
   /**
    * @param files stays the caller's to close

@@ -1,7 +1,5 @@
 package io.sluice.storage.read;
 
-import io.sluice.storage.tsfile.read.FileKey;
-import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.memory.Reservation;
@@ -11,6 +9,7 @@ import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.tsfile.read.FileKey;
 import io.sluice.storage.tsfile.read.ReadCacheOptions;
 import io.sluice.storage.tsfile.read.SealedFileReader;
 import io.sluice.storage.tsfile.write.SealOptions;
@@ -21,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.enums.TSDataType;
@@ -83,7 +83,8 @@ class LongTextScanTest {
     List<SealedFileWriter.Column> columns =
         IntStream.range(100_000, 100_000 + series)
             .mapToObj(
-                i -> new SeriesSpec("s" + i, TSDataType.TEXT, TSEncoding.PLAIN, CompressionType.LZ4))
+                i ->
+                    new SeriesSpec("s" + i, TSDataType.TEXT, TSEncoding.PLAIN, CompressionType.LZ4))
             .map(spec -> new SealedFileWriter.Column(spec, points))
             .toList();
     Path file = folder.resolve("1.tsfile");
@@ -92,7 +93,8 @@ class LongTextScanTest {
             .write(
                 file,
                 List.of(
-                        new SealedFileWriter.DevicePoints("root.a.few", false, columns.subList(0, 1)),
+                        new SealedFileWriter.DevicePoints(
+                            "root.a.few", false, columns.subList(0, 1)),
                         new SealedFileWriter.DevicePoints("root.a.many", false, columns))
                     .iterator());
     var key = new FileKey(file, facts.lengthBytes(), facts.crc32c());

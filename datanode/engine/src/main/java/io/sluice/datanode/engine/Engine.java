@@ -1,7 +1,5 @@
 package io.sluice.datanode.engine;
 
-import io.sluice.datanode.internal.server.PointClaims;
-import io.sluice.datanode.routing.RegionLeaders;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.common.device.NodeReadings;
 import io.sluice.common.time.MonotonicClock;
@@ -11,6 +9,7 @@ import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.continuous.ContinuousQueryStatements;
 import io.sluice.datanode.continuous.QueryDefinitions;
 import io.sluice.datanode.continuous.StartedRuns;
+import io.sluice.datanode.internal.server.PointClaims;
 import io.sluice.datanode.management.DirectiveExecutor;
 import io.sluice.datanode.management.Inspections;
 import io.sluice.datanode.membership.ConfigNodeClient;
@@ -18,6 +17,7 @@ import io.sluice.datanode.pipe.AwaitedSeries;
 import io.sluice.datanode.query.user.CatalogFunctions;
 import io.sluice.datanode.query.user.JarFolder;
 import io.sluice.datanode.routing.ClusterRegions;
+import io.sluice.datanode.routing.RegionLeaders;
 import io.sluice.datanode.session.SavedViewStore;
 import io.sluice.datanode.session.Sessions;
 import io.sluice.datanode.statement.StatementExecutor;
@@ -66,7 +66,13 @@ public final class Engine {
     SeriesTypes types = new SeriesTypes(regions, known);
     this.writer =
         new PointWriter(
-                regions, leaders, storage, options.inferred(), types, devices, options.timesChecked())
+                regions,
+                leaders,
+                storage,
+                options.inferred(),
+                types,
+                devices,
+                options.timesChecked())
             .watchedBy(readings);
     TemplateStatements templates =
         new TemplateStatements(regions, ports.configNode(), known, devices, definitions::spec);

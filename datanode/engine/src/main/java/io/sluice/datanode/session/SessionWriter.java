@@ -1,6 +1,5 @@
 package io.sluice.datanode.session;
 
-import io.sluice.datanode.write.collision.Permit;
 import io.sluice.common.memory.HeapBudget;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
@@ -12,6 +11,7 @@ import io.sluice.datanode.write.PointWriter;
 import io.sluice.datanode.write.UntypedRow;
 import io.sluice.datanode.write.WriteOutcome;
 import io.sluice.datanode.write.collision.Collisions;
+import io.sluice.datanode.write.collision.Permit;
 import io.sluice.datanode.write.collision.SentRow;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
@@ -270,8 +270,7 @@ public final class SessionWriter {
    *
    * @param devices as from {@link SentRow#byDevice}
    */
-  public Permit admit(List<? extends List<? extends SentRow>> devices)
-      throws StatusException {
+  public Permit admit(List<? extends List<? extends SentRow>> devices) throws StatusException {
     try {
       return authorizeSeries(List.of()).admit(devices, new Permissions());
     } catch (StatusException e) {

@@ -1,6 +1,5 @@
 package io.sluice.datanode.statement;
 
-import io.sluice.datanode.write.collision.Permit;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.write.PointWriter;
@@ -8,6 +7,7 @@ import io.sluice.datanode.write.UntypedRow;
 import io.sluice.datanode.write.WriteOutcome;
 import io.sluice.datanode.write.collision.Collisions;
 import io.sluice.datanode.write.collision.Origin;
+import io.sluice.datanode.write.collision.Permit;
 import io.sluice.datanode.write.collision.SentRow;
 import io.sluice.sql.expression.Literal;
 import io.sluice.sql.statement.Insert;

@@ -1,9 +1,5 @@
 package io.sluice.datanode.write;
 
-import io.sluice.datanode.write.collision.ClusterCollisions;
-import io.sluice.datanode.write.collision.Permit;
-import io.sluice.datanode.internal.server.PointClaims;
-import io.sluice.datanode.routing.RegionLeaders;
 import io.sluice.common.device.NodeReadings;
 import io.sluice.common.net.RefusalLog;
 import io.sluice.common.status.StatusCode;
@@ -11,10 +7,14 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
+import io.sluice.datanode.internal.server.PointClaims;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
+import io.sluice.datanode.routing.RegionLeaders;
 import io.sluice.datanode.template.TemplateDevices;
+import io.sluice.datanode.write.collision.ClusterCollisions;
 import io.sluice.datanode.write.collision.Collisions;
+import io.sluice.datanode.write.collision.Permit;
 import io.sluice.datanode.write.collision.SentRow;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesSpec;
@@ -82,7 +82,12 @@ public final class PointWriter {
             new AtomicBoolean(timesChecked),
             new RefusalLog(MonotonicClock.SYSTEM),
             new AtomicReference<>(() -> {}));
-    this.collisions = new ClusterCollisions(new Collisions(Runtime.getRuntime().maxMemory() / COLLISIONS_HEAP_PART), new StoredPoints(regions, types), leaders, MonotonicClock.SYSTEM);
+    this.collisions =
+        new ClusterCollisions(
+            new Collisions(Runtime.getRuntime().maxMemory() / COLLISIONS_HEAP_PART),
+            new StoredPoints(regions, types),
+            leaders,
+            MonotonicClock.SYSTEM);
     this.extensionCheck = (template, measurement, created) -> {};
     this.onStored = entry -> {};
   }
@@ -136,8 +141,7 @@ public final class PointWriter {
    *
    * @param devices as from {@link SentRow#byDevice}
    */
-  public Permit admit(
-      List<? extends List<? extends SentRow>> devices, Collisions.Writer writer)
+  public Permit admit(List<? extends List<? extends SentRow>> devices, Collisions.Writer writer)
       throws StatusException {
     return collisions.admit(devices, writer, this::possibleRegion);
   }

@@ -64,6 +64,7 @@ class InsertCollisionsTest extends ExecutedStatements {
     run(INSERT + "(%d, 1)".formatted(now), "INSERT INTO root.a.d(v) VALUES (20)");
     run(INSERT + "(%d, 300)".formatted(now + 2), "INSERT INTO root.a.d(v) VALUES (4000)");
 
+    assertThat(ask("SELECT max_time(v) FROM root.a.d")).contains(Long.toString(now + 3));
     assertThat(summary()).isEqualTo("|4|4321.0|");
   }
 

@@ -229,7 +229,11 @@ final class LineParser {
   private Origin origin(boolean timed, long spelled) {
     return timed && spelled == 0 && topic == 0
         ? Origin.NAMED
-        : new Origin(timed ? Origin.Place.NAMED : Origin.Place.ARRIVAL, spelled, topic, /* distinct= */ false);
+        : new Origin(
+            timed ? Origin.Place.NAMED : Origin.Place.ARRIVAL,
+            spelled,
+            topic,
+            /* distinct= */ false);
   }
 
   /** Only in nanoseconds can a plausible date be out of range. */

@@ -1,6 +1,5 @@
 package io.sluice.datanode.lineprotocol;
 
-import io.sluice.datanode.write.collision.Permit;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.common.net.LogText;
@@ -14,7 +13,7 @@ import io.sluice.common.time.WallClock;
 import io.sluice.datanode.session.SessionWriter;
 import io.sluice.datanode.session.TypedRow;
 import io.sluice.datanode.write.WriteOutcome;
-import io.sluice.datanode.write.collision.Collisions;
+import io.sluice.datanode.write.collision.Permit;
 import io.sluice.datanode.write.collision.SentRow;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.sluice.datanode.mqtt;
 
-import io.sluice.datanode.write.collision.Permit;
 import io.micrometer.core.instrument.Counter;
 import io.netty.handler.codec.mqtt.MqttQoS;
 import io.sluice.common.file.FileTrouble;
@@ -20,7 +19,7 @@ import io.sluice.datanode.session.SessionWriter;
 import io.sluice.datanode.session.TextRow;
 import io.sluice.datanode.session.TypedRow;
 import io.sluice.datanode.write.WriteOutcome;
-import io.sluice.datanode.write.collision.Collisions;
+import io.sluice.datanode.write.collision.Permit;
 import io.sluice.datanode.write.collision.SentRow;
 import java.io.IOException;
 import java.nio.ByteBuffer;

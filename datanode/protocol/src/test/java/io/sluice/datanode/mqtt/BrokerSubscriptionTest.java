@@ -1,7 +1,5 @@
 package io.sluice.datanode.mqtt;
 
-import io.sluice.datanode.statement.StatementContext;
-import java.time.ZoneOffset;
 import static io.netty.handler.codec.mqtt.MqttMessageType.CONNECT;
 import static io.netty.handler.codec.mqtt.MqttMessageType.PUBACK;
 import static io.netty.handler.codec.mqtt.MqttMessageType.SUBSCRIBE;
@@ -25,12 +23,14 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.datanode.mqtt.rule.Rules;
 import io.sluice.datanode.mqtt.sparkplug.TahuPayloads;
 import io.sluice.datanode.routing.FakeRegionAccess;
+import io.sluice.datanode.statement.StatementContext;
 import io.sluice.storage.region.ApplyResult;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.eclipse.tahu.message.model.Metric;
@@ -155,7 +155,8 @@ class BrokerSubscriptionTest extends MqttFixture {
 
   private static Metric reading(int value, long timeMs) throws Exception {
     Metric metric =
-        TahuPayloads.historical(timeMs, TahuPayloads.metric("v", null, MetricDataType.Int32, value));
+        TahuPayloads.historical(
+            timeMs, TahuPayloads.metric("v", null, MetricDataType.Int32, value));
     metric.setHistorical(false);
     return metric;
   }

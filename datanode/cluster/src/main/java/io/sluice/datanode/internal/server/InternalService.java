@@ -109,7 +109,13 @@ public final class InternalService extends RegionCalls {
    */
   public InternalService(
       Identity identity, Ports ports, Options options, Lane scheduler, MonotonicClock clock) {
-    super(ports.local(), ports.peers(), ports.claims(), options.scansMax(), options.scanIdleMsMax(), clock);
+    super(
+        ports.local(),
+        ports.peers(),
+        ports.claims(),
+        options.scansMax(),
+        options.scanIdleMsMax(),
+        clock);
     this.identity = identity;
     this.ports = ports;
     this.backups = new BackupJobs(ports.configuration()::running);

@@ -1,12 +1,10 @@
 package io.sluice.datanode.internal.server;
 
-import io.sluice.storage.region.ApplyResult;
-import io.sluice.common.rpc.ClaimResp;
-import io.sluice.common.rpc.ClaimReq;
-import java.util.Map;
 import static io.sluice.datanode.internal.server.StatusAnswers.answer;
 import static io.sluice.datanode.internal.server.StatusAnswers.done;
 
+import io.sluice.common.rpc.ClaimReq;
+import io.sluice.common.rpc.ClaimResp;
 import io.sluice.common.rpc.CountResp;
 import io.sluice.common.rpc.DataNodeLocation;
 import io.sluice.common.rpc.DataNodeService;
@@ -69,11 +67,13 @@ import io.sluice.datanode.routing.RegionCall;
 import io.sluice.datanode.routing.RegionRoutes;
 import io.sluice.storage.read.QueryMemory;
 import io.sluice.storage.read.ScanRequest;
+import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.region.replica.PeerReplicas;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Map;
 import java.util.UUID;
 
 /**
@@ -116,8 +116,9 @@ abstract class RegionCalls implements DataNodeService.Iface, AutoCloseable {
     return answer(
         "Propose",
         () -> {
+          RegionCall replica = replica(regionUuid);
           LogEntry decoded = entry(entry);
-          ApplyResult result = replica(regionUuid).propose(decoded, RegionMessages.fromWire(write));
+          ApplyResult result = replica.propose(decoded, RegionMessages.fromWire(write));
           claims.written(decoded);
           return RegionMessages.toWire(result);
         },

@@ -4,9 +4,9 @@ import io.sluice.common.rpc.ClaimedDevice;
 import io.sluice.common.rpc.ClaimedRow;
 import io.sluice.common.rpc.ClaimedValue;
 import io.sluice.common.rpc.RowDecision;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.nio.charset.StandardCharsets;
 import org.apache.tsfile.utils.Binary;
 
 /** Converts rows and the decisions about them to and from the structs of {@code cluster.thrift}. */

@@ -12,7 +12,6 @@ import io.sluice.datanode.internal.server.PointClaims;
 import io.sluice.datanode.request.LedRegion;
 import io.sluice.datanode.request.RegionMessages;
 import io.sluice.datanode.request.RegionRequest;
-import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.ElsewhereException;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.datanode.routing.RegionLeaders;
@@ -60,9 +59,7 @@ public final class ClusterCollisions implements PointClaims {
    * @throws StatusException if a leader cannot decide. Nothing must be written then.
    */
   public Permit admit(
-      List<? extends List<? extends SentRow>> devices,
-      Collisions.Writer writer,
-      Regions regions)
+      List<? extends List<? extends SentRow>> devices, Collisions.Writer writer, Regions regions)
       throws StatusException {
     if (!leaders.decideCollisions()) {
       return here.admitAlone(devices, writer);
@@ -122,7 +119,8 @@ public final class ClusterCollisions implements PointClaims {
       }
     }
     return first.ask(
-        new Request(new ClaimReq(first.id().toString(), write.number, writes.unfinished(), devices)));
+        new Request(
+            new ClaimReq(first.id().toString(), write.number, writes.unfinished(), devices)));
   }
 
   /** Other leaders learn of it from the next claim that they get from this node. */

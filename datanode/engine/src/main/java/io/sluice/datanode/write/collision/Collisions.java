@@ -1,19 +1,21 @@
 package io.sluice.datanode.write.collision;
 
-import io.sluice.storage.region.memtable.MalformedTabletException;
-import io.sluice.storage.region.memtable.TabletColumns;
-import io.sluice.storage.region.entry.LogEntry;
-import io.sluice.storage.point.SeriesSpec;
-import java.util.function.ToLongFunction;
-import java.util.function.Supplier;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.sluice.common.status.StatusException;
+import io.sluice.storage.point.SeriesSpec;
+import io.sluice.storage.region.entry.LogEntry;
+import io.sluice.storage.region.memtable.MalformedTabletException;
+import io.sluice.storage.region.memtable.TabletColumns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
-/** Decides which points may be written, for the devices whose rows all pass this node. Thread-safe. */
+/**
+ * Decides which points may be written, for the devices whose rows all pass this node. Thread-safe.
+ */
 public final class Collisions {
   /** A row without a timestamp moves ahead by less than this number of timestamps. */
   public static final int MOVES_MAX = 1_000;
@@ -108,7 +110,11 @@ public final class Collisions {
    * @param tenures returns a number for a device. When it rises, the device's rows are forgotten.
    * @throws StatusException if the writer or the store does. Nothing must be written then.
    */
-  Claims admit(List<? extends List<? extends SentRow>> devices, Writer writer, Store store, ToLongFunction<String> tenures)
+  Claims admit(
+      List<? extends List<? extends SentRow>> devices,
+      Writer writer,
+      Store store,
+      ToLongFunction<String> tenures)
       throws StatusException {
     var admission = new Admission(writer, tenures);
     try {

@@ -1,12 +1,12 @@
 package io.sluice.datanode.write.collision;
 
-import io.sluice.storage.point.SeriesSpec;
-import io.sluice.datanode.write.collision.Origin.Place;
-import java.util.function.Supplier;
 import io.sluice.datanode.write.collision.Collisions.Claims;
 import io.sluice.datanode.write.collision.Lookup.Stored;
+import io.sluice.datanode.write.collision.Origin.Place;
 import io.sluice.datanode.write.collision.RecentPoints.Point;
+import io.sluice.storage.point.SeriesSpec;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Decides about the rows of one device, and remembers the recent ones. Not thread-safe. */
 final class DeviceHistory {

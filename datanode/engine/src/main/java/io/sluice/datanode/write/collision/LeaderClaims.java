@@ -23,8 +23,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /**
- * Decides about the rows that any DataNode has for the regions that this one leads. A <em>tenure</em>
- * is the time for which it leads a region without interruption. Thread-safe.
+ * Decides about the rows that any DataNode has for the regions that this one leads. A
+ * <em>tenure</em> is the time for which it leads a region without interruption. Thread-safe.
  */
 final class LeaderClaims {
   /** A write whose node has not mentioned it for this time counts as finished. */
@@ -113,7 +113,8 @@ final class LeaderClaims {
     }
     Map<String, List<RowDecision>> decisions = new HashMap<>();
     for (int i = 0; i < claimed.size(); i++) {
-      decisions.put(claimed.get(i).getDevice(), ClaimMessages.decisions(claimed.get(i), rows.get(i)));
+      decisions.put(
+          claimed.get(i).getDevice(), ClaimMessages.decisions(claimed.get(i), rows.get(i)));
     }
     return new ClaimResp(RegionMessages.OK)
         .setTenures(numbers(led, tenure -> true))

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * The writes of this node whose rows the leaders of their regions admit. A new leader knows only the
- * stored points, so a write that its predecessor has admitted must finish first or ask again.
+ * The writes of this node whose rows the leaders of their regions admit. A new leader knows only
+ * the stored points, so a write that its predecessor has admitted must finish first or ask again.
  * Thread-safe.
  */
 final class OpenWrites {

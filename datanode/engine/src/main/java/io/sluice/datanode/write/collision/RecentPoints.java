@@ -1,9 +1,9 @@
 package io.sluice.datanode.write.collision;
 
-import java.util.HashSet;
 import io.sluice.datanode.write.collision.Collisions.Claims;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 

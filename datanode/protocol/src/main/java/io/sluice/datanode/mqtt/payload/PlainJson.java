@@ -123,7 +123,8 @@ final class PlainJson {
   private void add(Row row, String device, ReadingTime time) throws MalformedPayloadException {
     if (!row.names.isEmpty()) {
       long timestamp = time.timestamp().getAsLong();
-      var origin = new Origin(time.arrival() ? Origin.Place.ARRIVAL : place, 0, topic, /* distinct= */ true);
+      var origin =
+          new Origin(time.arrival() ? Origin.Place.ARRIVAL : place, 0, topic, /* distinct= */ true);
       rows.add(new TypedRow(device, false, timestamp, row.names, row.types, row.values));
       sent.add(SentRow.of(device, timestamp, time.droppedNanos(), row.names, row.values, origin));
       Limits.checkRows(rows.size());

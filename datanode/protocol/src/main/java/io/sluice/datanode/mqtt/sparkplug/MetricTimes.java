@@ -1,6 +1,5 @@
 package io.sluice.datanode.mqtt.sparkplug;
 
-import java.util.function.LongConsumer;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.sluice.datanode.mqtt.rule.Rule;
@@ -12,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /**
  * Chooses between the timestamp of a metric and that of its message. Some publishers give every
@@ -107,7 +107,8 @@ final class MetricTimes {
       return new SparkplugPayload(payload.timeMs(), payload.seq(), metrics, payload.problem());
     }
 
-    private long choose(String edgeNode, String device, Metric metric, long sentMs, LongConsumer chosen) {
+    private long choose(
+        String edgeNode, String device, Metric metric, long sentMs, LongConsumer chosen) {
       if (sentMs == Metric.NO_TIME) {
         return metric.time();
       }
@@ -121,11 +122,18 @@ final class MetricTimes {
           metric.value() instanceof Double number
               ? Double.doubleToLongBits(number)
               : String.valueOf(metric.value()).hashCode();
-      var own = new First(metric.time(), 31 * hash + metric.quality(), sentMs, Long.MAX_VALUE, /* ticks= */ false);
+      var own =
+          new First(
+              metric.time(),
+              31 * hash + metric.quality(),
+              sentMs,
+              Long.MAX_VALUE,
+              /* ticks= */ false);
       First known = pending.getOrDefault(key, firsts.getIfPresent(key));
       First first = known == null ? own : known.followedBy(own);
       if (!first.ticks() && sentMs != metric.time()) {
-        // Only the stored point can tell whether this timestamp stood still before it was first seen.
+        // Only the stored point can tell whether this timestamp stood still before it was first
+        // seen.
         chosen.accept(metric.time());
       }
       put(key, first);

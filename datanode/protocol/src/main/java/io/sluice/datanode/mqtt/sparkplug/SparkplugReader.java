@@ -1,9 +1,5 @@
 package io.sluice.datanode.mqtt.sparkplug;
 
-import java.util.function.LongSupplier;
-import io.sluice.datanode.write.collision.Origin;
-import java.util.HashMap;
-import java.util.Map;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeScale;
@@ -21,12 +17,16 @@ import io.sluice.datanode.mqtt.sparkplug.core.Reordering;
 import io.sluice.datanode.mqtt.sparkplug.core.SparkplugPayload;
 import io.sluice.datanode.mqtt.sparkplug.core.SparkplugTopic;
 import io.sluice.datanode.mqtt.sparkplug.core.Transition;
+import io.sluice.datanode.write.collision.Origin;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 
 /** Turns a Sparkplug message into rows and the next state of its edge node. Changes nothing. */
@@ -165,7 +165,8 @@ public final class SparkplugReader {
     if (delivery.payload() == null) {
       Transition.Result result =
           absence.apply(node, null, Transition.ofSilence(node, circumstances));
-      return new Effect(id, result.node(), rows(id, rule, result, Map.of(), Set.of()), result.notice(), 0);
+      return new Effect(
+          id, result.node(), rows(id, rule, result, Map.of(), Set.of()), result.notice(), 0);
     }
     Set<String> notices = new HashSet<>();
     Map<Long, Origin.Place> places = Map.of();
@@ -173,7 +174,10 @@ public final class SparkplugReader {
     try {
       Set<Long> chosenMs = new HashSet<>();
       SparkplugPayload timed =
-          known.times().apply(topic, decode(delivery, memory), rule.timestamps(), chosenMs::add, notices::add);
+          known
+              .times()
+              .apply(
+                  topic, decode(delivery, memory), rule.timestamps(), chosenMs::add, notices::add);
       SparkplugPayload payload = convertTimes(timed, paths.precision());
       // An ignored message still has a sequence number.
       if (ignored) {
@@ -225,10 +229,16 @@ public final class SparkplugReader {
     return payload;
   }
 
-  private Payload rows(String edgeNode, Rule rule, Transition.Result result, Map<Long, Origin.Place> places, Set<String> notices) {
+  private Payload rows(
+      String edgeNode,
+      Rule rule,
+      Transition.Result result,
+      Map<Long, Origin.Place> places,
+      Set<String> notices) {
     try {
       String path = paths.path(rule.edgeNodePath(), birthTopic(edgeNode));
-      return SparkplugRows.of(edgeNode, path, result.points(), places, paths.precision(), result.problem())
+      return SparkplugRows.of(
+              edgeNode, path, result.points(), places, paths.precision(), result.problem())
           .with(notices);
     } catch (MalformedPayloadException e) {
       return Payload.malformed(e.getMessage());
