@@ -4,6 +4,7 @@ import io.sluice.common.collect.LastUsed;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.SealedFile;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ public final class SeriesRollups {
   private final SeriesKey series;
   private final Map<Rollup, DirectoryEntry> entries = new HashMap<>();
   private final Map<Rollup, byte[][]> loaded = new LastUsed<>(LOADED_MAX);
+  private long loadedBytes;
 
   SeriesRollups(Rollups rollups, RollupSet set, SeriesKey series) {
     this.rollups = rollups;
@@ -49,6 +51,11 @@ public final class SeriesRollups {
     }
   }
 
+  /** Returns the size of the segments that it keeps on the heap. */
+  public long loadedBytes() {
+    return loadedBytes;
+  }
+
   private DirectoryEntry entryIn(Rollup rollup) throws IOException {
     DirectoryEntry entry = entries.get(rollup);
     if (entry == null) {
@@ -61,6 +68,11 @@ public final class SeriesRollups {
   private byte[][] segmentsIn(Rollup rollup) throws IOException {
     if (!loaded.containsKey(rollup)) {
       loaded.put(rollup, rollup.readSegments(entryIn(rollup)));
+      loadedBytes =
+          loaded.values().stream()
+              .flatMap(Arrays::stream)
+              .mapToLong(segment -> segment == null ? 0 : segment.length)
+              .sum();
     }
     return loaded.get(rollup);
   }

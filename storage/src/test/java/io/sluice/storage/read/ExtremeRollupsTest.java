@@ -2,6 +2,7 @@ package io.sluice.storage.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.memory.Reservation;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.read.AgingRegion.Series;
 import io.sluice.storage.read.series.Panes;
@@ -19,6 +20,7 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.tsfile.enums.TSDataType;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -69,6 +71,30 @@ class ExtremeRollupsTest {
           .isPresent();
       assertThat(region.summarize(series, TimeRange.ALL, panes, statistics, StepRule.PLAIN))
           .isEqualTo(raw);
+    }
+  }
+
+  @Test
+  void aQueryReservesTheSegmentsThatItReads() throws Exception {
+    var random = new Random(1);
+    var series = new Series("d", "s", TSDataType.DOUBLE);
+    NavigableMap<Long, Object> points = new TreeMap<>();
+    LongStream.range(0, 100_000).forEach(time -> points.put(time, random.nextDouble()));
+    var account = new CountingAccount(Long.MAX_VALUE);
+    try (var region = new AgingRegion(directory, List.of(10L), SealOptions.DEFAULT)) {
+      region.seal(1, Map.of(series, points));
+      var rollup = new NewRollup(region.rollups.widths(), 100);
+      rollup.add(region.view.files.get(0));
+      region.rollups.add(directory, rollup, List.of());
+      var times = new TimeRange(0, 99_999);
+      var panes = new Panes(0, 50_000);
+
+      Reservation.of(account)
+          .run(
+              () -> region.summarize(series, times, panes, List.of(Statistic.SUM), StepRule.PLAIN));
+
+      long bytes = region.rollups.lengthBytes();
+      assertThat(account.peakBytes).isBetween(bytes - 10_000, bytes + 10_000);
     }
   }
 }

@@ -173,6 +173,7 @@ public final class ScanSources {
     private final TSDataType type;
     private final List<RegionView.Hidden> deletions;
     private final Reservation points = reserved.part();
+    private final Reservation segments = points.part();
 
     // These are null until a file is needed.
     private DeviceFiles deviceFiles;
@@ -239,22 +240,22 @@ public final class ScanSources {
         throws StatusException {
       int position = candidates[candidate];
       SealedFile file = files.files().get(position);
-      return hiddenIn(candidate)
-          .map(
-              hidden -> {
-                BucketCoder.Decoder buckets =
-                    needsRollup.test(file.times())
-                        ? rollups.bucketsOf(file, needed).orElse(null)
-                        : null;
-                return buckets == null || buckets.type() != type
-                    ? stored(position, hidden).readingThrough(scan)
-                    : new RolledUpSource(
-                        rankOf(position),
-                        boundOf(position),
-                        buckets,
-                        hidden,
-                        part -> stored(position, hidden.butOnly(part)).readingThrough(scan));
-              });
+      DeletedRanges hidden = hiddenIn(candidate).orElse(null);
+      if (hidden == null) {
+        return Optional.empty();
+      }
+      BucketCoder.Decoder buckets =
+          needsRollup.test(file.times()) ? rollups.bucketsOf(file, needed).orElse(null) : null;
+      segments.resize(rollups.loadedBytes());
+      return Optional.of(
+          buckets == null || buckets.type() != type
+              ? stored(position, hidden).readingThrough(scan)
+              : new RolledUpSource(
+                  rankOf(position),
+                  boundOf(position),
+                  buckets,
+                  hidden,
+                  part -> stored(position, hidden.butOnly(part)).readingThrough(scan)));
     }
 
     private FileSource stored(int position, DeletedRanges hidden) {

@@ -21,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.apache.thrift.TException;
 import org.apache.tsfile.utils.Binary;
@@ -32,7 +33,7 @@ class ClusterCollisionsTest {
   private final Map<String, RegionAccess> regions = new ConcurrentHashMap<>();
   private final AtomicInteger calls = new AtomicInteger();
   private volatile int leader;
-  private volatile long term;
+  private final AtomicLong term = new AtomicLong();
   private volatile long nowMs;
 
   /** Runs once, when the next answer of a leader is on its way. */
@@ -69,7 +70,7 @@ class ClusterCollisionsTest {
 
     @Override
     public long confirmedTerm(UUID region) {
-      return term;
+      return term.get();
     }
 
     @Override
@@ -124,7 +125,7 @@ class ClusterCollisionsTest {
 
   private void elect(int node) {
     leader = node;
-    term = term + 1;
+    term.incrementAndGet();
   }
 
   private static SentRow row(String device, long micros, Object value) {
