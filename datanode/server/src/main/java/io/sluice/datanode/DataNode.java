@@ -32,10 +32,12 @@ import io.sluice.datanode.continuous.StartedRuns;
 import io.sluice.datanode.engine.Engine;
 import io.sluice.datanode.ingest.IngestThreads;
 import io.sluice.datanode.internal.client.ClusterCollectors;
+import io.sluice.datanode.internal.client.ClusterLeaders;
 import io.sluice.datanode.internal.client.ClusterTasks;
 import io.sluice.datanode.internal.client.ReceivingCluster;
 import io.sluice.datanode.internal.client.ScrubbedCluster;
 import io.sluice.datanode.internal.server.InternalService;
+import io.sluice.datanode.internal.server.PointClaims;
 import io.sluice.datanode.join.ClientAuthority;
 import io.sluice.datanode.join.CloudAuthority;
 import io.sluice.datanode.join.JoinAnswers;
@@ -175,7 +177,12 @@ public final class DataNode implements AutoCloseable {
         });
     QueryMemory memory = new QueryMemory(node.options.queries());
     var checks = new NodeChecks(node, cluster, regions, pipes, problems);
-    serveNodes(pipes, tasks, checks, resources.add(engine.continuousRuns(memory, node.clock)));
+    serveNodes(
+        pipes,
+        tasks,
+        checks,
+        engine.claims(),
+        resources.add(engine.continuousRuns(memory, node.clock)));
     // DELETE DATABASE took this node for stopped until its internal port opened (ADR 37).
     cluster.awaitCurrentCatalog();
     cluster.awaitOwnSecret(node.tls.secret(), node.clock);
@@ -383,12 +390,17 @@ public final class DataNode implements AutoCloseable {
             ConfiguredCollectors::namesIn,
             new ClusterCollectors(nodeId, catalog, regions.routes, collectors::list)),
         StatementExecutor.Options.of(node.settings),
+        new ClusterLeaders(regions.local, catalog, regions.routes),
         readings,
         WallClock.SYSTEM);
   }
 
   private void serveNodes(
-      PipeService pipes, BackgroundTasks tasks, NodeChecks checks, StartedRuns continuousQueries)
+      PipeService pipes,
+      BackgroundTasks tasks,
+      NodeChecks checks,
+      PointClaims claims,
+      StartedRuns continuousQueries)
       throws IOException {
     MetadataVersionWatch versions = resources.add(watchMetadataVersions(pipes));
     InternalService service =
@@ -405,6 +417,7 @@ public final class DataNode implements AutoCloseable {
                       checks.heartbeatReceived(heartbeat);
                     },
                     regions.peers,
+                    claims,
                     pipes.control(),
                     tasks,
                     continuousQueries,

@@ -164,6 +164,11 @@ public final class LocalRegionCall implements RegionCall {
     return entry instanceof LogEntry.Rejoin || entry instanceof LogEntry.DiscardDeleted;
   }
 
+  /** Confirms the leadership, and returns its Raft term. */
+  public long confirmedTerm() throws ElsewhereException {
+    return readable().state().term();
+  }
+
   /** Confirms the leadership before reading, since a deposed leader might return old data. */
   private LocalRegion readable(boolean forPipe) throws ElsewhereException {
     LocalRegion region = led(local.regions().look(id), forPipe).orElseThrow(this::elsewhere);

@@ -221,6 +221,7 @@ public abstract class LoopbackNode {
                     local,
                     heartbeat -> heartbeats.incrementAndGet(),
                     peers,
+                    new NoClaims(),
                     pipes,
                     tasks,
                     new FakeContinuousRuns(),

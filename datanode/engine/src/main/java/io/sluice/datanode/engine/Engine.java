@@ -9,6 +9,7 @@ import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.continuous.ContinuousQueryStatements;
 import io.sluice.datanode.continuous.QueryDefinitions;
 import io.sluice.datanode.continuous.StartedRuns;
+import io.sluice.datanode.internal.server.PointClaims;
 import io.sluice.datanode.management.DirectiveExecutor;
 import io.sluice.datanode.management.Inspections;
 import io.sluice.datanode.membership.ConfigNodeClient;
@@ -16,6 +17,7 @@ import io.sluice.datanode.pipe.AwaitedSeries;
 import io.sluice.datanode.query.user.CatalogFunctions;
 import io.sluice.datanode.query.user.JarFolder;
 import io.sluice.datanode.routing.ClusterRegions;
+import io.sluice.datanode.routing.RegionLeaders;
 import io.sluice.datanode.session.SavedViewStore;
 import io.sluice.datanode.session.Sessions;
 import io.sluice.datanode.statement.StatementExecutor;
@@ -51,6 +53,7 @@ public final class Engine {
   public Engine(
       StatementExecutor.Ports ports,
       StatementExecutor.Options options,
+      RegionLeaders leaders,
       NodeReadings readings,
       WallClock clock) {
     this.readings = readings;
@@ -63,7 +66,13 @@ public final class Engine {
     SeriesTypes types = new SeriesTypes(regions, known);
     this.writer =
         new PointWriter(
-                regions, storage, options.inferred(), types, devices, options.timesChecked())
+                regions,
+                leaders,
+                storage,
+                options.inferred(),
+                types,
+                devices,
+                options.timesChecked())
             .watchedBy(readings);
     TemplateStatements templates =
         new TemplateStatements(regions, ports.configNode(), known, devices, definitions::spec);
@@ -88,6 +97,11 @@ public final class Engine {
   /** Applies a changed {@code timestamp_precision_check_enabled}. */
   public void checkTimes(boolean checked) {
     writer.checkTimes(checked);
+  }
+
+  /** Returns what other DataNodes call to keep colliding points apart. */
+  public PointClaims claims() {
+    return writer.claims();
   }
 
   /** Returns the SQL executor, which applies no session limits. Protocols use {@link #sessions}. */

@@ -11,6 +11,7 @@ import io.sluice.datanode.write.PointWriter;
 import io.sluice.datanode.write.UntypedRow;
 import io.sluice.datanode.write.WriteOutcome;
 import io.sluice.datanode.write.collision.Collisions;
+import io.sluice.datanode.write.collision.Permit;
 import io.sluice.datanode.write.collision.SentRow;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
@@ -264,13 +265,12 @@ public final class SessionWriter {
   }
 
   /**
-   * Decides which points of some rows may be written: see {@link Collisions#admit}. The caller
+   * Decides which points of some rows may be written: see {@link PointWriter#admit}. The caller
    * passes each row that {@linkplain SentRow#collides collides} to {@link #reportCollision}.
    *
    * @param devices as from {@link SentRow#byDevice}
    */
-  public Collisions.Claims admit(List<? extends List<? extends SentRow>> devices)
-      throws StatusException {
+  public Permit admit(List<? extends List<? extends SentRow>> devices) throws StatusException {
     try {
       return authorizeSeries(List.of()).admit(devices, new Permissions());
     } catch (StatusException e) {
@@ -315,11 +315,6 @@ public final class SessionWriter {
         }
         throw e;
       }
-    }
-
-    @Override
-    public boolean bypasses() {
-      return false;
     }
   }
 

@@ -88,6 +88,7 @@ public final class FakeCluster extends FakeDatabases {
     Templates templates = new Templates(this);
     return new PointWriter(
         this,
+        new OnlyDataNode(),
         DefaultStorage.standard(),
         InferredTypes.defaults(),
         new SeriesTypes(this, templates),
@@ -137,6 +138,7 @@ public final class FakeCluster extends FakeDatabases {
             (kind, nodes) -> Set.of(),
             List::of),
         options,
+        new OnlyDataNode(),
         readings,
         clock());
   }

@@ -13,7 +13,7 @@ import io.sluice.common.time.WallClock;
 import io.sluice.datanode.session.SessionWriter;
 import io.sluice.datanode.session.TypedRow;
 import io.sluice.datanode.write.WriteOutcome;
-import io.sluice.datanode.write.collision.Collisions;
+import io.sluice.datanode.write.collision.Permit;
 import io.sluice.datanode.write.collision.SentRow;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,7 +89,7 @@ public final class LineWriter {
       if (devices.isEmpty()) {
         break;
       }
-      try (Collisions.Claims unused = writer.admit(devices)) {
+      try (Permit unused = writer.admit(devices)) {
         writeBatch(writer, devices, outcomes);
       } catch (StatusException e) {
         outcomes.stop(WriteOutcome.refused(e));

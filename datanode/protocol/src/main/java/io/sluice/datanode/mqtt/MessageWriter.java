@@ -19,7 +19,7 @@ import io.sluice.datanode.session.SessionWriter;
 import io.sluice.datanode.session.TextRow;
 import io.sluice.datanode.session.TypedRow;
 import io.sluice.datanode.write.WriteOutcome;
-import io.sluice.datanode.write.collision.Collisions;
+import io.sluice.datanode.write.collision.Permit;
 import io.sluice.datanode.write.collision.SentRow;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -110,7 +110,7 @@ final class MessageWriter {
       sent.addAll(one.rows().sent());
     }
     List<WriteOutcome> written = new ArrayList<>(parsed.size());
-    try (Collisions.Claims unused = writer.admit(SentRow.byDevice(sent))) {
+    try (Permit unused = writer.admit(SentRow.byDevice(sent))) {
       List<Payload> payloads = parsed.stream().map(one -> one.rows().admitted()).toList();
       for (List<Payload> run : runs(payloads)) {
         written.addAll(writeTogether(run));
