@@ -71,6 +71,7 @@ public enum Feature {
   REMOTE_OPERATIONS(
       6, "starting, releasing and recomputing at senders, their sampling and their usage"),
   TTL_SOURCES(7, "the record of the path that set a database's TTL"),
+  SETTLED_ROWS(7, "the record of the rows that a sender may repeat"),
   CLUSTER_SECRET(7, "the cluster secret"),
   UNLISTED_ADDRESSES(7, "the refusal of senders without a user at a cloud with an authority");
 

@@ -12,17 +12,23 @@ import java.util.Optional;
  * @param deliveredTo the highest index in the sender's log of a changeset with points or a deletion
  * @param rewoundAt the index in this region's log at which the sender was last found restored, or 0
  * @param rewoundTo the last index that the restored sender had kept
+ * @param settlement which of the source's rows it may send again
  */
 public record SourceProgress(
-    Source source, long trackedAt, long deliveredTo, long rewoundAt, long rewoundTo) {
-  /** Returns the progress after the changeset with this end. */
-  public SourceProgress after(long end) {
-    return new SourceProgress(source, trackedAt, Math.max(deliveredTo, end), rewoundAt, rewoundTo);
+    Source source, long trackedAt, long deliveredTo, long rewoundAt, long rewoundTo, Settlement settlement) {
+  /** Returns the progress after the changeset with this end is loaded at an index. */
+  public SourceProgress after(long index, long end) {
+    return new SourceProgress(source, trackedAt, Math.max(deliveredTo, end), rewoundAt, rewoundTo, settlement.loaded(index));
+  }
+
+  /** Returns the progress after the entry at an index has settled the sender's log this far. */
+  public SourceProgress settled(long index, long settledTo) {
+    return new SourceProgress(source, trackedAt, deliveredTo, rewoundAt, rewoundTo, settlement.settled(index, settledTo, deliveredTo));
   }
 
   /** Returns the progress of a sender that has lost its log after {@code keptTo}. */
   public SourceProgress rewound(long index, long keptTo) {
-    return new SourceProgress(source, trackedAt, keptTo, index, keptTo);
+    return new SourceProgress(source, trackedAt, keptTo, index, keptTo, settlement);
   }
 
   /** Returns the mark for a deletion that is applied now. */

@@ -39,7 +39,7 @@ public final class ReplacedPoints {
   /** More points than this are a clean-up, which must not displace the record of real edits. */
   private static final int FOUND_MAX = 4_096;
 
-  private static final ReadCacheOptions CACHES =
+  static final ReadCacheOptions CACHES =
       new ReadCacheOptions(2 << 20, 1 << 20, 1 << 20, 64, true);
 
   private final RegionImage image;
@@ -64,10 +64,8 @@ public final class ReplacedPoints {
    * the inputs.
    */
   public static Fingerprints of(RegionImage image, LogEntry.FileOrder order) {
-    List<SealedFile> inputs =
-        image.files().stream().filter(file -> order.covers(file.end())).toList();
-    if (!(order instanceof LogEntry.Compact || order instanceof LogEntry.RemoveDeleted)
-        || inputs.stream().allMatch(file -> file.route().isHere())) {
+    List<SealedFile> inputs = rewrittenBy(image, order);
+    if (inputs.stream().allMatch(file -> file.route().isHere())) {
       return Fingerprints.NONE;
     }
     try (var files = new SealedFileReader(CACHES)) {
@@ -83,7 +81,14 @@ public final class ReplacedPoints {
     }
   }
 
-  private static UUID originOf(SealedFile file) {
+  /** Returns the files from which an order can remove deleted or overwritten points. */
+  static List<SealedFile> rewrittenBy(RegionImage image, LogEntry.FileOrder order) {
+    return order instanceof LogEntry.Compact || order instanceof LogEntry.RemoveDeleted
+        ? image.files().stream().filter(file -> order.covers(file.end())).toList()
+        : List.of();
+  }
+
+  static UUID originOf(SealedFile file) {
     List<UUID> way = file.route().clusters();
     return way.isEmpty() ? DeviceSchema.HERE : way.get(way.size() - 1);
   }

@@ -10,6 +10,7 @@ final class CoverageBody {
   static final int KNOWN_COVERAGE = 0x64;
   static final int COVERS = 0x65;
   static final int COMPLETE = 0x66;
+  static final int SETTLED = 0x67;
 
   private CoverageBody() {}
 
@@ -18,6 +19,8 @@ final class CoverageBody {
       return WRITTEN_UP_TO;
     } else if (frame instanceof Frame.KnownCoverage) {
       return KNOWN_COVERAGE;
+    } else if (frame instanceof Frame.Settled) {
+      return SETTLED;
     }
     return frame instanceof Frame.Covers ? COVERS : COMPLETE;
   }
@@ -27,6 +30,8 @@ final class CoverageBody {
       out.writeLong(written.index());
     } else if (frame instanceof Frame.KnownCoverage known) {
       SyncBytes.write(out, known.fingerprint());
+    } else if (frame instanceof Frame.Settled settled) {
+      out.writeLong(settled.index());
     } else if (frame instanceof Frame.Covers covers) {
       out.write(covers.coverage().bytes());
     } else {

@@ -439,6 +439,9 @@ public sealed interface Frame {
   /** Whether each following changeset leaves no earlier point of the coverage to be sent. */
   record Complete(boolean complete) implements FromSender, OfCoverage {}
 
+  /** The pipe will not mix rows up to {@code index} with later ones. Since version 8. */
+  record Settled(long index) implements FromSender, OfCoverage {}
+
   /** The receiver holds the first {@code offset} bytes: go on from there. */
   record FileAccept(long end, long offset) implements FromReceiver {}
 

@@ -330,6 +330,7 @@ final class FrameBody {
       case WRITTEN_AFTER -> new Frame.WrittenAfter(in.readLong());
       case CoverageBody.WRITTEN_UP_TO -> new Frame.WrittenUpTo(in.readLong());
       case CoverageBody.KNOWN_COVERAGE -> new Frame.KnownCoverage(SyncBytes.readUuid(in));
+      case CoverageBody.SETTLED -> new Frame.Settled(in.readLong());
       case CoverageBody.COVERS -> new Frame.Covers(Coverage.read(in));
       case CoverageBody.COMPLETE -> new Frame.Complete(in.readBoolean());
       case CUT_BY -> new Frame.CutBy(in.readLong());

@@ -235,6 +235,7 @@ class FrameBytesTest {
                 List.of("root.v.d.a"),
                 3)));
     frames.put("complete", new Frame.Complete(true));
+    frames.put("settled", new Frame.Settled(41));
     return frames;
   }
 

@@ -1,5 +1,9 @@
 package io.sluice.datanode.pipe;
 
+import java.util.UUID;
+import io.sluice.storage.region.SourceProgress;
+import io.sluice.storage.region.SealedFile;
+import java.util.stream.Collectors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -39,6 +43,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("essential")
 @Execution(ExecutionMode.CONCURRENT)
 class ReceiverEditsTest extends SelectingClusters {
+  /** The timestamps of more points than a merge leaves hashes for. */
+  private static final long[] LARGE_EDIT = LongStream.rangeClosed(1, 5_000).toArray();
 
   @Test
   void aRecreatedPipeChangesNeitherACorrectionNorADeletion() throws Exception {
@@ -87,13 +93,7 @@ class ReceiverEditsTest extends SelectingClusters {
       edge.flush();
     }
     awaitCaughtUp();
-    await()
-        .atMost(PATIENCE)
-        .until(
-            () -> {
-              edge.confirmPipes();
-              return line(edge).image().files().size() < 5;
-            });
+    awaitFewerFiles(edge, 5);
 
     dropPipe();
     syncDeletions = true;
@@ -171,6 +171,62 @@ class ReceiverEditsTest extends SelectingClusters {
     sealUnsent(() -> write(edge, "temp", 4L, 7, 8));
 
     assertValuesAtCloud("temp 1=999", "temp 3=1", "temp 7=4", "temp 8=4");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aLargeEditSurvivesCompactionAndAFileOfStreamedRows(boolean deletes) throws Exception {
+    run(1);
+    write(edge, "temp", 1L, LARGE_EDIT);
+    awaitCaughtUp();
+    await().atMost(PATIENCE).until(this::cloudHasUnsettledRows);
+    operate(PipeOperation.STOP, 1);
+    write(edge, "temp", 2L, 0);
+    edge.flush();
+    edge.stop();
+    edge.start();
+    if (deletes) {
+      delete(cloud, "temp", 0, Long.MAX_VALUE);
+    } else {
+      write(cloud, "temp", 999L, LARGE_EDIT);
+    }
+    compact(cloud);
+    SealedFile replaced = line(cloud).image().files().get(0);
+
+    operate(PipeOperation.START, 1);
+
+    awaitCaughtUp();
+    assertThat(temperaturesAtCloud())
+        .isEqualTo(deletes ? Map.of("2", 1L) : Map.of("2", 1L, "999", (long) LARGE_EDIT.length));
+    await().atMost(PATIENCE).until(() -> !cloudHasUnsettledRows());
+    compact(cloud);
+    await().atMost(PATIENCE).until(() -> !line(cloud).image().files().contains(replaced));
+  }
+
+  @Test
+  void anEdgeThatHasNotHeardFromTheCloudKeepsSettledFilesApart() throws Exception {
+    run(1);
+    write(edge, "temp", 1L, LARGE_EDIT);
+    awaitCaughtUp();
+    await().atMost(PATIENCE).until(this::cloudHasUnsettledRows);
+    edge.flush();
+    await().atMost(PATIENCE).until(() -> !cloudHasUnsettledRows());
+    operate(PipeOperation.STOP, 1);
+    edge.stop();
+    edge.start();
+    delete(cloud, "temp", 0, Long.MAX_VALUE);
+    mergeAll(cloud);
+    // Files of one size make the first merge begin with the oldest.
+    for (int file = 0; file < 40; file++) {
+      write(edge, "rpm", 1L, LongStream.of(LARGE_EDIT).map(time -> -time).toArray());
+      edge.flush();
+    }
+    awaitFewerFiles(edge, 32);
+
+    operate(PipeOperation.START, 1);
+
+    awaitCaughtUp();
+    assertThat(temperaturesAtCloud()).isEmpty();
   }
 
   @Test
@@ -320,7 +376,9 @@ class ReceiverEditsTest extends SelectingClusters {
     run(1);
     awaitCaughtUp();
     fetch(1, 1);
-    await().atMost(PATIENCE).until(() -> line(edge).image().deliveries().containsKey(1L));
+    long fetchedTo = line(edge).image().lastDataIndex();
+    UUID receiver = cloud.targets().clusterId();
+    await().atMost(PATIENCE).until(() -> line(edge).image().recordedDelivery(1, receiver) >= fetchedTo);
 
     cloud.restore(folder.resolve("backup"));
     write(edge, "temp", 3L, 3);
@@ -362,6 +420,39 @@ class ReceiverEditsTest extends SelectingClusters {
   private void replacePipe() throws Exception {
     dropPipe();
     run(2);
+  }
+
+  /** Adds files until the leader orders a merge, and waits for it. */
+  private static void compact(PipeNode node) throws Exception {
+    node.flush();
+    for (int file = 0; file < 12; file++) {
+      write(node, "rpm", 1L, LongStream.of(LARGE_EDIT).map(time -> -time).toArray());
+      node.flush();
+    }
+    awaitFewerFiles(node, 10);
+  }
+
+  private static void awaitFewerFiles(PipeNode node, int limit) {
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () -> {
+              node.confirmPipes();
+              return line(node).image().files().size() < limit;
+            });
+  }
+
+  private boolean cloudHasUnsettledRows() {
+    return line(cloud).image().sourceProgress().values().stream()
+        .map(SourceProgress::settlement)
+        .anyMatch(settlement -> settlement.settledAt() < settlement.loadedAt());
+  }
+
+  /** Returns how often each value occurs. */
+  private Map<String, Long> temperaturesAtCloud() throws Exception {
+    return cloud.points().entrySet().stream()
+        .filter(point -> point.getKey().contains("temp"))
+        .collect(Collectors.groupingBy(Map.Entry::getValue, Collectors.counting()));
   }
 
   private static void mergeAll(PipeNode node) throws Exception {

@@ -72,6 +72,7 @@ final class TargetAccess implements RegionAccess {
         entry instanceof LogEntry.WriteCheckpoint
             || entry instanceof LogEntry.WriteSourceHistory
             || entry instanceof LogEntry.TrackSource
+            || entry instanceof LogEntry.SettleSource
             || entry instanceof LogEntry.ForgetSource;
     return waits ? CompletableFuture.completedFuture(decided(entry)) : proposed(entry);
   }

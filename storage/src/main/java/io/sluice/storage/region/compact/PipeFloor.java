@@ -1,5 +1,6 @@
 package io.sluice.storage.region.compact;
 
+import java.util.Optional;
 import io.sluice.storage.region.defer.Deferrals;
 import io.sluice.storage.region.image.RegionImage;
 import java.util.HashSet;
@@ -16,8 +17,8 @@ import java.util.stream.LongStream;
  *     it has not sent
  * @param deliveredTo files that end above this index must not expire; it is below the position
  *     while the pipe has skipped points that it is to send later
- * @param unmerged ends of files that must not be merged, because the pipe needs to compare them
- *     with the points that they overwrite
+ * @param unmerged ends of files that must not be merged, because they lie at a border of the
+ *     pipe's delivery, or because it must compare them with the points that they overwrite
  * @param backedUpTo a restored receiver would need the files that end above this index again
  */
 public record PipeFloor(
@@ -51,12 +52,16 @@ public record PipeFloor(
       boolean deletions,
       Set<Long> unmerged) {
     long deliveredTo = image.quarantine().deliveredTo(pipeNumber, position);
+    Set<Long> borders = new HashSet<>(unmerged);
+    // The receiver relies on this border, so it also holds while the position is unknown (ADR 74).
+    Optional.ofNullable(image.deliveries().get(pipeNumber))
+        .flatMap(recorded -> image.firstFileAfter(recorded.index()))
+        .ifPresent(file -> borders.add(file.end()));
     Deferrals deferrals = image.deferralsOf(pipeNumber);
     if (deferrals.gaps().stream().allMatch(gap -> gap.isFinishedAt(position))) {
-      return new PipeFloor(position, begunTo, deletions, deliveredTo, unmerged);
+      return new PipeFloor(position, begunTo, deletions, deliveredTo, borders);
     }
     // A gap can stay for weeks, so only the files at its borders are kept from merging.
-    Set<Long> borders = new HashSet<>(unmerged);
     LongStream.concat(deferrals.mergeBounds(position), LongStream.of(position, begunTo))
         .forEach(bound -> image.firstFileAfter(bound).ifPresent(file -> borders.add(file.end())));
     return new PipeFloor(position, position, deletions, deliveredTo, borders);

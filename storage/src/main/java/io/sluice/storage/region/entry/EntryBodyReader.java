@@ -67,6 +67,7 @@ final class EntryBodyReader {
   static final int FREE_POINTS = 95;
   static final int AWAIT_ROOM = 96;
   static final int ADMIT_SERIES = 97;
+  static final int SETTLE_SOURCE = 101;
 
   private EntryBodyReader() {}
 
@@ -164,6 +165,8 @@ final class EntryBodyReader {
       case TRACK_SOURCE:
         return new LogEntry.TrackSource(
             SyncBytes.readSource(sync), in.getLong(), EntryFields.readRange(in));
+      case SETTLE_SOURCE:
+        return new LogEntry.SettleSource(SyncBytes.readSource(sync), in.getLong());
       case SET_BASELINE:
         return new LogEntry.SetBaseline(in.getLong(), BaselineFields.read(in));
       case SET_DELIVERY:

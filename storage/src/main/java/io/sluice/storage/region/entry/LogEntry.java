@@ -222,6 +222,13 @@ public sealed interface LogEntry {
    */
   record TrackSource(Source source, long deliveredTo, TimeRange times) implements LogEntry {}
 
+  /**
+   * Records that a source will not mix its rows up to an index with later ones.
+   *
+   * @param settledTo in the sender's log; Long.MAX_VALUE if the sender does not settle its rows
+   */
+  record SettleSource(Source source, long settledTo) implements LogEntry {}
+
   /** Closes the memtable: a logical boundary, the same on every replica. */
   record Seal() implements LogEntry {}
 

@@ -242,6 +242,8 @@ public final class LogEntryBytes {
       return EntryBodyReader.RECEIVED;
     } else if (entry instanceof LogEntry.TrackSource) {
       return EntryBodyReader.TRACK_SOURCE;
+    } else if (entry instanceof LogEntry.SettleSource) {
+      return EntryBodyReader.SETTLE_SOURCE;
     } else if (entry instanceof LogEntry.RecordRemovals) {
       return EntryBodyReader.RECORD_REMOVALS;
     } else if (entry instanceof LogEntry.ChangeDeferrals) {
@@ -380,6 +382,9 @@ public final class LogEntryBytes {
       SyncBytes.write(out, track.source());
       out.writeLong(track.deliveredTo());
       EntryFields.writeRange(out, track.times());
+    } else if (entry instanceof LogEntry.SettleSource settle) {
+      SyncBytes.write(out, settle.source());
+      out.writeLong(settle.settledTo());
     } else if (entry instanceof LogEntry.ChangeDeferrals defer) {
       out.writeLong(defer.pipeNumber());
       DeferralFields.write(out, defer.change());

@@ -93,6 +93,8 @@ public final class EntryRules {
       return deleteFrom(image, index, load);
     } else if (entry instanceof LogEntry.TrackSource track) {
       return Decision.bookkeeping(index, List.of(SourceTracking.track(image, index, track)));
+    } else if (entry instanceof LogEntry.SettleSource settle) {
+      return Decision.bookkeeping(index, SourceTracking.settle(image, index, settle));
     } else if (entry instanceof NewLeader leader) {
       return beginEpoch(image, index, leader);
     } else if (entry instanceof WriteCheckpoint write) {
@@ -267,7 +269,7 @@ public final class EntryRules {
     }
     List<Change> changes = new ArrayList<>(draft.changes());
     changes.add(new Change.AppliedPositionSet(load.source(), load.set()));
-    SourceTracking.loaded(image, load).ifPresent(changes::add);
+    SourceTracking.loaded(image, index, load).ifPresent(changes::add);
     return new Decision(new Applied(index), changes, devices, false, true);
   }
 
@@ -286,7 +288,7 @@ public final class EntryRules {
     boolean changesData = !changes.isEmpty();
     if (!load.late()) {
       changes.add(new Change.AppliedPositionSet(load.source(), load.set()));
-      SourceTracking.loaded(image, load).filter(progress -> changesData).ifPresent(changes::add);
+      SourceTracking.loaded(image, index, load).filter(progress -> changesData).ifPresent(changes::add);
     }
     // As with a client's deletion, since pipes may ship this one further.
     return new Decision(new Applied(index), changes, Set.of(), changesData, changesData);
@@ -314,7 +316,7 @@ public final class EntryRules {
     List<SourceProgress.Mark> marks =
         progress == null
             ? List.of()
-            : List.of(progress.after(load.set().index()).mark(load.late()));
+            : List.of(progress.after(index, load.set().index()).mark(load.late()));
     changes.add(
         new Change.PointsHidden(
             deleted.device(),

@@ -1,5 +1,6 @@
 package io.sluice.storage.region.image;
 
+import io.sluice.storage.region.Settlement;
 import io.sluice.common.sync.Source;
 import io.sluice.storage.region.SourceProgress;
 import io.sluice.storage.region.entry.LogEntry;
@@ -21,13 +22,20 @@ final class SourceTracking {
     long trackedAt = track.times().empty() ? 0 : index;
     return new Change.SourceProgressSet(
         known == null
-            ? new SourceProgress(track.source(), trackedAt, track.deliveredTo(), 0, 0)
+            ? new SourceProgress(track.source(), trackedAt, track.deliveredTo(), 0, 0, Settlement.NONE)
             : known.rewound(index, track.deliveredTo()));
   }
 
-  static Optional<Change> loaded(RegionImage image, LogEntry.LoadChangeset load) {
+  static List<Change> settle(RegionImage image, long index, LogEntry.SettleSource settle) {
+    SourceProgress known = image.sourceProgress().get(settle.source());
+    return known == null
+        ? List.of()
+        : List.of(new Change.SourceProgressSet(known.settled(index, settle.settledTo())));
+  }
+
+  static Optional<Change> loaded(RegionImage image, long index, LogEntry.LoadChangeset load) {
     return Optional.ofNullable(image.sourceProgress().get(load.source()))
-        .map(known -> new Change.SourceProgressSet(known.after(load.set().index())));
+        .map(known -> new Change.SourceProgressSet(known.after(index, load.set().index())));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.sluice.storage.region.manifest;
 
+import io.sluice.storage.region.Settlement;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceHistory;
@@ -72,6 +73,7 @@ final class ManifestRecords {
   private static final int DEFERRALS_WITH_HISTORY_SET = 92;
   private static final int DELETION_WITH_EFFECT = 93;
   private static final int REMOVALS_RECORDED = 94;
+  private static final int SETTLED_PROGRESS_SET = 101;
 
   private ManifestRecords() {}
 
@@ -134,8 +136,9 @@ final class ManifestRecords {
       SyncBytes.write(out, set.source());
       set.history().write(out);
     } else if (change instanceof Change.SourceProgressSet set) {
-      out.writeByte(SOURCE_PROGRESS_SET);
-      SourceProgressFields.write(out, set.progress());
+      boolean settles = !set.progress().settlement().equals(Settlement.NONE);
+      out.writeByte(settles ? SETTLED_PROGRESS_SET : SOURCE_PROGRESS_SET);
+      SourceProgressFields.write(out, set.progress(), settles);
     } else if (change instanceof Change.DeferralsSet set) {
       boolean history = set.deferrals().gaps().stream().anyMatch(Gap::history);
       out.writeByte(history ? DEFERRALS_WITH_HISTORY_SET : DEFERRALS_SET);
@@ -246,7 +249,8 @@ final class ManifestRecords {
       case DELETION_WITH_EFFECT:
         return readHidden(in, sync, kind);
       case SOURCE_PROGRESS_SET:
-        return new Change.SourceProgressSet(SourceProgressFields.read(in, sync));
+      case SETTLED_PROGRESS_SET:
+        return new Change.SourceProgressSet(SourceProgressFields.read(in, sync, kind == SETTLED_PROGRESS_SET));
       case DEVICE_WRITTEN:
         String writtenDevice = EntryFields.readText(in);
         return new Change.DeviceWritten(writtenDevice, SyncBytes.readUuid(sync));

@@ -1,5 +1,6 @@
 package io.sluice.storage.region.manifest;
 
+import io.sluice.storage.region.Settlement;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SyncBytes;
 import io.sluice.common.time.TimeRange;
@@ -18,21 +19,28 @@ final class SourceProgressFields {
 
   private SourceProgressFields() {}
 
-  static void write(DataOutputStream out, SourceProgress progress) throws IOException {
+  static void write(DataOutputStream out, SourceProgress progress, boolean settles) throws IOException {
     SyncBytes.write(out, progress.source());
     out.writeLong(progress.trackedAt());
     out.writeLong(progress.deliveredTo());
     EntryFields.writeRange(out, TimeRange.NONE);
     out.writeLong(progress.rewoundAt());
     out.writeLong(progress.rewoundTo());
+    if (settles) {
+      Settlement settlement = progress.settlement();
+      out.writeLong(settlement.settledAt());
+      out.writeLong(settlement.loadedAt());
+      out.writeLong(settlement.nextIndex());
+      out.writeLong(settlement.nextAt());
+    }
   }
 
-  static SourceProgress read(ByteBuffer in, DataInputStream sync) throws IOException {
+  static SourceProgress read(ByteBuffer in, DataInputStream sync, boolean settles) throws IOException {
     Source source = SyncBytes.readSource(sync);
     long trackedAt = in.getLong();
     long deliveredTo = in.getLong();
     EntryFields.readRange(in); // Only version 0.4.0 uses it.
-    return new SourceProgress(source, trackedAt, deliveredTo, in.getLong(), in.getLong());
+    return new SourceProgress(source, trackedAt, deliveredTo, in.getLong(), in.getLong(), settles ? new Settlement(in.getLong(), in.getLong(), in.getLong(), in.getLong()) : Settlement.NONE);
   }
 
   static void writeMarks(DataOutputStream out, List<SourceProgress.Mark> marks) throws IOException {

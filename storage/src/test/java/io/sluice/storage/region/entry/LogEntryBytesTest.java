@@ -494,6 +494,7 @@ class LogEntryBytesTest {
         new LogEntry.Restricted(
             List.of(PathPattern.parse("root.v.**")), samples().get("InsertRows")),
         new LogEntry.TrackSource(SOURCE, 1, times),
+        new LogEntry.SettleSource(SOURCE, 7),
         new LogEntry.WriteSourceHistory(SOURCE, SourceHistory.NONE.withIndexes(2, 1), 3),
         new LogEntry.SetBaseline(1, new Baseline(4, 2, 3, 5, true)),
         new LogEntry.SetDelivery(1, new Delivery(SOURCE.clusterId(), 2)),

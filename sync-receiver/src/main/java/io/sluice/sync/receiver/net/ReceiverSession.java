@@ -78,6 +78,7 @@ public final class ReceiverSession {
       String database,
       SessionPositions positions,
       SessionCheckpoint checkpoint,
+      SessionSettlement settlement,
       ChangesetParts parts,
       RoomHandler room) {
     SessionHost.Feed key() {
@@ -157,6 +158,8 @@ public final class ReceiverSession {
       properties().receive(ofProperties);
     } else if (frame instanceof Frame.RoomWanted && core.open()) {
       feeding.room().answer().ifPresent(replies::send);
+    } else if (frame instanceof Frame.Settled settled && feeding != null) {
+      feeding.settlement().receive(settled);
     } else if (frame instanceof Frame.RowsOffered) {
       rowsOffered = true;
     } else if (rows != null) {
@@ -235,6 +238,7 @@ public final class ReceiverSession {
         .ifPresent(why -> happened(new SessionEvent.CheckpointLost(why)));
     if (core.open()) {
       attendToRows();
+      feeding.settlement().tick(feeding.positions().last().keySet());
     }
     happened(new SessionEvent.RoomAgain());
     happened(new SessionEvent.Tick());
@@ -404,6 +408,7 @@ public final class ReceiverSession {
             checkpoint.pipe().database(),
             positions,
             new SessionCheckpoint(host, opened.home(), checkpoint, positions, senderAddress),
+            new SessionSettlement(host, checkpoint.source(), checkpoint.pipe().database(), version()),
             new ChangesetParts(
                 host, lane, identity, checkpoint, hello.startTimeMs(), this::happened),
             new RoomHandler(host.cluster(), identity, hello, checkpoint.pipe().database()));

@@ -53,4 +53,12 @@ public interface TargetRegion {
    * filters no repeats.
    */
   default void rewind(Source source, long keptTo) throws TargetUnavailableException {}
+
+  /**
+   * Records that the sender will not mix its rows up to an index with later ones. The default suits
+   * a region that filters no repeats.
+   *
+   * @param settledTo Long.MAX_VALUE if the sender does not settle its rows
+   */
+  default void settle(Source source, long settledTo) throws TargetUnavailableException {}
 }

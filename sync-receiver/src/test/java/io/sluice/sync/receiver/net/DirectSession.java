@@ -84,6 +84,12 @@ public final class DirectSession implements AutoCloseable {
     answers();
   }
 
+  /** Lets the session do its periodic work. */
+  public void tick() {
+    session.tick();
+    answers();
+  }
+
   /** Returns the frame that has ended the session for lack of room. */
   public Optional<Frame.SeriesLimit> limit() {
     return limit;

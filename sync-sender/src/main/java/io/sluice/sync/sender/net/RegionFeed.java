@@ -542,10 +542,26 @@ public final class RegionFeed implements Feed {
     } else if (frame instanceof Frame.Welcome welcome) {
       checkpointedTo = welcome.start();
       welcomedBy = receiver;
+      // The receiver announces any other position with CHECKPOINTED.
+      if (welcome.start() == 0) {
+        checkpointed(0);
+      }
     } else if (frame instanceof Frame.Checkpointed checkpointed) {
       checkpointedTo = checkpointed.position();
-      UUID receivedBy = receiver;
-      onOpener(() -> region.checkpointed(pipe.number(), receivedBy, checkpointed.position()));
+      checkpointed(checkpointed.position());
+    }
+  }
+
+  private void checkpointed(long position) {
+    UUID receivedBy = receiver;
+    FeedConnection from = connection;
+    onOpener(() -> region.checkpointed(pipe.number(), receivedBy, position)
+          .ifPresent(index -> onLoop(() -> settle(from, index))));
+  }
+
+  private void settle(FeedConnection from, long index) {
+    if (from == connection) {
+      notes.settled(index, connection.version()).ifPresent(connection::send);
     }
   }
 

@@ -43,6 +43,9 @@ public final class SessionNotes {
   /** The rows that a linger collects are no burst. */
   private long lingerSeconds;
 
+  /** The settled index that the receiver has got; -1 for none. */
+  private long settledTo = -1;
+
   private Coverage latest;
   private boolean fits;
   private boolean complete;
@@ -86,6 +89,15 @@ public final class SessionNotes {
     lingerSeconds = linger.ms() / 1_000;
     next.filter(ReadyRange::hasNewPoints).ifPresent(range -> streamed.add(range.end()));
     next.ifPresent(range -> notes.put(range.end(), new Note(range.written(), range.completes())));
+  }
+
+  /** Returns the frame for a settled index, unless the receiver knows it or cannot use it. */
+  public synchronized Optional<Frame.Settled> settled(long index, int version) {
+    if (version < Opening.VERSION_8 || index <= settledTo) {
+      return Optional.empty();
+    }
+    settledTo = index;
+    return Optional.of(new Frame.Settled(index));
   }
 
   /** Returns the frames that must precede this one in a version of the protocol. */

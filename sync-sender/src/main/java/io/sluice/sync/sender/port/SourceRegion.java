@@ -192,8 +192,15 @@ public interface SourceRegion {
     return position;
   }
 
-  /** Learns that the receiver's checkpoint has reached a position. */
-  default void checkpointed(long pipeNumber, UUID receiver, long position) {}
+  /**
+   * Learns that the receiver's checkpoint has reached a position. May block.
+   *
+   * @return the index up to which the pipe will not mix delivered rows with later ones; empty if
+   *     the region promises nothing
+   */
+  default OptionalLong checkpointed(long pipeNumber, UUID receiver, long position) {
+    return OptionalLong.empty();
+  }
 
   /** Releases the rows up to an index, which the pipe will not send again. Not blocking. */
   default void releaseRows(long pipeNumber, long index) {}

@@ -66,6 +66,11 @@ public record RoutedTarget(RegionAccess region, TargetCalls calls) implements Ta
     proposeIfSupported(new LogEntry.TrackSource(source, keptTo, TimeRange.ALL));
   }
 
+  @Override
+  public void settle(Source source, long settledTo) throws TargetUnavailableException {
+    proposeIfSupported(new LogEntry.SettleSource(source, settledTo));
+  }
+
   /** Returns false if the entry is refused. Pipes must keep running during a rolling upgrade. */
   private boolean proposeIfSupported(LogEntry entry) throws TargetUnavailableException {
     ApplyResult result = resultOf(entry);

@@ -1,5 +1,6 @@
 package io.sluice.datanode.pipe.outgoing;
 
+import io.sluice.datanode.pipe.plan.SettlementRules;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.BacklogOrder;
@@ -343,13 +344,26 @@ public final class RegionSource implements SourceRegion {
   @Override
   @SuppressWarnings(
       "FutureReturnValueIgnored") // The next checkpoint repeats a proposal that has failed.
-  public void checkpointed(long pipeNumber, UUID receiver, long position) {
+  public OptionalLong checkpointed(long pipeNumber, UUID receiver, long position) {
     long completeTo = completeTo(pipeNumber, position);
     releaseRows(pipeNumber, completeTo);
-    if (Planner.mustRecordDelivery(region.image(), pipeNumber, receiver, completeTo)) {
-      region.propose(new LogEntry.SetDelivery(pipeNumber, new Delivery(receiver, completeTo)));
+    if (Planner.mustRecordDelivery(region.image(), pipeNumber, receiver, completeTo)
+        || SettlementRules.advances(region.image(), parts(), delivered(pipeNumber, receiver), completeTo)) {
+      try {
+        recordDelivery(pipeNumber, receiver, completeTo);
+      } catch (IOException e) {
+        LOG.debug("The delivery of region {} is recorded at the next checkpoint", region.id(), e);
+      }
     }
     PassedRanges.atCheckpoint(region.image(), pipeNumber, completeTo).ifPresent(region::propose);
+    long recorded = Math.min(completeTo, delivered(pipeNumber, receiver));
+    return OptionalLong.of(SettlementRules.settledTo(region.image(), parts(), recorded));
+  }
+
+  private RegionFacts.Parts parts() {
+    try (RegionView view = region.view()) {
+      return RegionFacts.Parts.of(view);
+    }
   }
 
   @Override

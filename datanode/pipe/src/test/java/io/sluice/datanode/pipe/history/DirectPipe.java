@@ -44,6 +44,9 @@ final class DirectPipe {
   /** The number of changesets that the cloud has rejected for their new series. */
   int rejections;
 
+  /** Whether the pipe tells the cloud its settled index. Version 0.6.0 does not. */
+  boolean settles = true;
+
   /** The pipe as the edge's ConfigNode has it. */
   record Definition(PipeId id, PipeScope scope, boolean deletions) {}
 
@@ -206,7 +209,11 @@ final class DirectPipe {
           break;
         }
       }
-      region.checkpointed(number, cloud.clusterId(), position);
+      long settledTo = region.checkpointed(number, cloud.clusterId(), position).orElseThrow();
+      if (settles) {
+        notes.settled(settledTo, Opening.VERSION).ifPresent(session::send);
+        session.tick();
+      }
     }
 
     private void send(ReadyRange range) throws IOException {

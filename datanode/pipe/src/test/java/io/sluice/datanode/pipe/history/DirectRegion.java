@@ -1,5 +1,7 @@
 package io.sluice.datanode.pipe.history;
 
+import io.sluice.storage.repeat.UnsettledCopies;
+import java.util.TreeSet;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.file.FlippedBit;
@@ -75,6 +77,9 @@ final class DirectRegion implements LocalRegion {
   /** The features of the cluster. */
   final Set<Feature> features = EnumSet.allOf(Feature.class);
 
+  /** Whether it records what merges remove. A large edit leaves no hashes. */
+  boolean recordsRemovals = true;
+
   /** Whether it refuses changesets, as with a full disk. */
   boolean full;
 
@@ -149,18 +154,35 @@ final class DirectRegion implements LocalRegion {
     }
   }
 
-  /** Leaves one file of each route, without deleted or overwritten points. */
+  /** Merges as many files as the rules allow, and removes deleted and overwritten points. */
   void mergeAll() {
+    mergeAllBut(Set.of());
+  }
+
+  /** Does the same, but leaves the files with these ends alone. */
+  void mergeAllBut(Set<Long> unmerged) {
     seal();
-    order(new LogEntry.Compact(-1, durableIndex(), true), List.of());
-    image().files().forEach(file -> order(new LogEntry.RemoveDeleted(file.end()), List.of()));
+    var all = new LogEntry.Compact(-1, durableIndex(), true);
+    var borders = new TreeSet<>(unmerged);
+    UnsettledCopies.removedBy(image(), all).forEach(file -> borders.add(file.end()));
+    long after = all.after();
+    for (long border : borders) {
+      order(new LogEntry.Compact(after, border - 1, true), List.of());
+      after = border;
+    }
+    order(new LogEntry.Compact(after, all.last(), true), List.of());
+    image().files().stream()
+        .filter(file -> !borders.contains(file.end()))
+        .forEach(file -> order(new LogEntry.RemoveDeleted(file.end()), List.of()));
     seal();
   }
 
   /** Logs a merge or a removal as a leader does. */
   void order(LogEntry.FileOrder order, List<FreedRanges.Pipe> pipes) {
     try {
-      RemovalSurvey.before(order, store, pipes, corrupt::contains).ifPresent(this::apply);
+      RemovalSurvey.before(order, store, pipes, corrupt::contains)
+          .filter(removals -> recordsRemovals)
+          .ifPresent(this::apply);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

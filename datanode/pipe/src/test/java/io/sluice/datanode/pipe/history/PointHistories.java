@@ -1,5 +1,8 @@
 package io.sluice.datanode.pipe.history;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import io.sluice.storage.repeat.UnsettledCopies;
+import io.sluice.storage.region.compact.PipeFloor;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.PipeSelection;
@@ -34,13 +37,17 @@ final class PointHistories implements AutoCloseable {
     DELETE_AT_CLOUD
   }
 
-  /** The pipe sends after each event, but before a restore. */
+  /** The pipe sends after each event except an outage, but before a restore. */
   enum Event {
     DELIVER,
     /** The edge seals sent and unsent rows together, and restarts. */
     POWER_CUT,
     /** Both ends merge all their files, sent or not. */
     MERGE,
+    /** The edge seals its rows. */
+    SEAL,
+    /** The edge loses power, both ends merge, and the pipe sends nothing. */
+    OUTAGE,
     /** The pipe defers its backlog, and sends none of it. */
     GAP,
     REPAIR,
@@ -51,6 +58,14 @@ final class PointHistories implements AutoCloseable {
     SWITCH_DELETIONS,
     RESTORE_EDGE,
     RESTORE_CLOUD
+  }
+
+  /** How the cloud recognizes a repeat whose copy a merge would remove. */
+  enum Proof {
+    /** The edge does not settle its rows, like version 0.6.0, and the edits are small. */
+    HASHES,
+    /** The edge settles its rows, and the edits are too large for hashes. */
+    SETTLEMENT
   }
 
   /** Points with the same deletions share a series, so that a deletion can cover all times. */
@@ -65,10 +80,12 @@ final class PointHistories implements AutoCloseable {
   private boolean mixed;
   private boolean restored;
 
-  PointHistories(Path folder, boolean deletions, List<List<Change>> histories) throws IOException {
+  PointHistories(Path folder, boolean deletions, Proof proof, List<List<Change>> histories) throws IOException {
     edge = new DirectRegion(folder.resolve("edge"), new UUID(1, 1));
     cloud = new DirectRegion(folder.resolve("cloud"), new UUID(2, 2));
     link = new DirectPipe(edge, cloud, folder);
+    link.settles = proof == Proof.SETTLEMENT;
+    cloud.recordsRemovals = proof == Proof.HASHES;
     pipe = link.create(1, deletions);
     for (List<Change> changes : histories) {
       String series =
@@ -107,6 +124,12 @@ final class PointHistories implements AutoCloseable {
       }
     }
     send(/* finished= */ true);
+    if (link.settles) {
+      happen(Event.SEAL);
+      assertThat(cloud.image().files())
+          .as("files that keep deleted points although the pipe is idle")
+          .noneMatch(UnsettledCopies.unsettled(cloud.image()));
+    }
   }
 
   private void change(int round) {
@@ -152,11 +175,13 @@ final class PointHistories implements AutoCloseable {
         edge.sealSoon();
         edge.restart();
       }
-      case MERGE -> {
-        edge.mergeAll();
-        cloud.mergeAll();
-
-        mixed = true;
+      case MERGE -> merge();
+      case SEAL -> edge.seal();
+      case OUTAGE -> {
+        edge.seal();
+        edge.restart();
+        merge();
+        return;
       }
       case REPAIR -> {
         edge.apply(
@@ -182,6 +207,16 @@ final class PointHistories implements AutoCloseable {
       cloud.restore();
       each(PointModel::restoreCloud);
     }
+  }
+
+  /** The edge merges like a leader that has not heard from the cloud. */
+  private void merge() {
+    edge.seal();
+    PipeFloor floor =
+        PipeFloor.of(edge.image(), pipe.id().number(), 0, 0, pipe.deletions(), Set.of());
+    edge.mergeAllBut(link.settles ? floor.unmerged() : Set.of());
+    cloud.mergeAll();
+    mixed = true;
   }
 
   private void alter() {

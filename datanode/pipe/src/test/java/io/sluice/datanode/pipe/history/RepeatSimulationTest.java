@@ -1,5 +1,6 @@
 package io.sluice.datanode.pipe.history;
 
+import io.sluice.datanode.pipe.history.PointHistories.Proof;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.SimulationSize;
@@ -33,10 +34,9 @@ class RepeatSimulationTest {
   void everyShortHistoryFollowsTheRule() throws Exception {
     List<String> violations = new ArrayList<>();
     for (List<Event> events :
-        sequences(EnumSet.allOf(Event.class), SimulationSize.of("events", 2, 3))) {
+        sequences(EnumSet.complementOf(EnumSet.of(Event.SEAL, Event.OUTAGE)), SimulationSize.of("events", 2, 3))) {
       if (events.get(0) != Event.RESTORE_EDGE && events.get(0) != Event.RESTORE_CLOUD) {
-
-        violations.addAll(violations(events));
+        violations.addAll(violations(events, Proof.HASHES));
       }
     }
     assertThat(violations).isEmpty();
@@ -54,23 +54,50 @@ class RepeatSimulationTest {
         "DELIVER ALTER RECREATE"
       })
   void soDoTheLongerHistoriesOfKnownFaults(String events) throws Exception {
-    assertThat(violations(Stream.of(events.split(" ", -1)).map(Event::valueOf).toList())).isEmpty();
+    assertThat(violations(parse(events), Proof.HASHES)).isEmpty();
   }
 
-  private List<String> violations(List<Event> events) throws IOException, StatusException {
+  @Test
+  void noAutomaticResendUndoesALargeEdit() throws Exception {
+    List<String> violations = new ArrayList<>();
+    Set<Event> automatic =
+        EnumSet.of(Event.DELIVER, Event.POWER_CUT, Event.MERGE, Event.SEAL, Event.OUTAGE, Event.GAP);
+    for (List<Event> events : sequences(automatic, SimulationSize.of("events", 2, 3))) {
+      violations.addAll(violations(events, Proof.SETTLEMENT));
+    }
+    assertThat(violations).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SEAL OUTAGE OUTAGE",
+        "DELIVER OUTAGE GAP OUTAGE",
+        "SEAL DELIVER OUTAGE MERGE",
+        "POWER_CUT GAP MERGE OUTAGE"
+      })
+  void norDoesItInLongerHistories(String events) throws Exception {
+    assertThat(violations(parse(events), Proof.SETTLEMENT)).isEmpty();
+  }
+
+  private static List<Event> parse(String events) {
+    return Stream.of(events.split(" ", -1)).map(Event::valueOf).toList();
+  }
+
+  private List<String> violations(List<Event> events, Proof proof) throws IOException, StatusException {
     List<String> found = new ArrayList<>();
-    violation(events, true, EnumSet.allOf(Change.class)).ifPresent(found::add);
-    violation(events, false, EnumSet.allOf(Change.class)).ifPresent(found::add);
+    violation(events, proof, true, EnumSet.allOf(Change.class)).ifPresent(found::add);
+    violation(events, proof, false, EnumSet.allOf(Change.class)).ifPresent(found::add);
     // A deletion at the edge seals the rows of all points, so that old and new ones share no
     // memtable.
-    violation(events, false, EnumSet.complementOf(EnumSet.of(Change.DELETE))).ifPresent(found::add);
+    violation(events, proof, false, EnumSet.complementOf(EnumSet.of(Change.DELETE))).ifPresent(found::add);
     return found;
   }
 
-  private Optional<String> violation(List<Event> events, boolean deletions, Set<Change> changes)
+  private Optional<String> violation(List<Event> events, Proof proof, boolean deletions, Set<Change> changes)
       throws IOException, StatusException {
     Path home = Files.createTempDirectory(folder, "history");
-    try (var histories = new PointHistories(home, deletions, sequences(changes, events.size()))) {
+    try (var histories = new PointHistories(home, deletions, proof, sequences(changes, events.size()))) {
       histories.run(events);
       return Optional.empty();
     } catch (AssertionError e) {

@@ -1,5 +1,6 @@
 package io.sluice.datanode.replication.replica;
 
+import io.sluice.storage.repeat.UnsettledCopies;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.time.TimeRange;
@@ -50,6 +51,9 @@ final class OrderPlanner {
 
   private final DeletionPlan deletedPoints = new DeletionPlan(OrderPlanner::deletedShare);
   private final PlanningPause pause = new PlanningPause();
+
+  /** The unsettled files in which an edit has replaced points. They are not rewritten. */
+  private final Set<SealedFile> edited = new HashSet<>();
 
   /** The order that was planned last; null once it has been amended. */
   private Surveyed surveyed;
@@ -112,6 +116,10 @@ final class OrderPlanner {
   List<LogEntry> next(RegionStore store, long settledIndex) throws IOException {
     List<FreedRanges.Pipe> pipes = floors().pipesOf(id);
     PlanningPause.Inputs inputs = inputs(store);
+    if (!edited.isEmpty()) {
+      edited.retainAll(store.durable().files());
+      edited.removeIf(UnsettledCopies.unsettled(store.image()).negate());
+    }
     Optional<LogEntry.FileOrder> order = nextOrder(store, settledIndex);
     if (order.isEmpty() && !deletedPoints.isSurveying()) {
       pause.begin(inputs, tools.clock().nowMs());
@@ -122,10 +130,32 @@ final class OrderPlanner {
     surveyed = new Surveyed(order.get(), store.image().lastDeletion());
     Optional<LogEntry> removals =
         RemovalSurvey.before(order.get(), store, pipes, this::isUnreadable);
-    // A pipe may have been created or altered while the survey was reading.
-    return selectionsOf(pipes).equals(selectionsOf(floors().pipesOf(id)))
+    // A pipe may have been created, altered or settled further while the survey was reading.
+    return !removesUnsettledCopies(store, order.get())
+            && selectionsOf(pipes).equals(selectionsOf(floors().pipesOf(id)))
+            && !mergesBorder(order.get())
         ? Stream.concat(removals.stream(), order.stream()).toList()
         : List.of();
+  }
+
+  /** Remembers the files that later plans must avoid. A deletion during the search repeats it. */
+  private boolean removesUnsettledCopies(RegionStore store, LogEntry.FileOrder order) {
+    RegionImage image = store.image().withFiles(store.durable().files());
+    Set<SealedFile> found = UnsettledCopies.removedBy(image, order);
+    edited.addAll(found);
+    return !found.isEmpty()
+        || (image.lastDeletion() != store.image().lastDeletion()
+            && image.files().stream()
+                .filter(file -> order.covers(file.end()))
+                .anyMatch(UnsettledCopies.unsettled(image)));
+  }
+
+  private boolean mergesBorder(LogEntry.FileOrder order) {
+    return order instanceof LogEntry.Compact
+        && floors().of(id).stream()
+            .flatMap(List::stream)
+            .flatMap(floor -> floor.unmerged().stream())
+            .anyMatch(order::covers);
   }
 
   /**
@@ -187,7 +217,7 @@ final class OrderPlanner {
       return removal;
     }
     long diskBytes = store.folder().root().toFile().getTotalSpace();
-    return CompactionPlan.next(planned, floors.get(), settledIndex, diskBytes, this::isUnreadable)
+    return CompactionPlan.next(planned, floors.get(), settledIndex, diskBytes, this::staysAsItIs)
         .<LogEntry.FileOrder>map(merge -> merge)
         .or(() -> expiry.flatMap(one -> rewrite(planned, lastReadable(planned, last), one)))
         .or(() -> removalOfDeleted(store.image(), planned, settledIndex));
@@ -216,7 +246,7 @@ final class OrderPlanner {
       return Optional.empty();
     }
     deletedPoints.survey(
-        planned.files().stream().filter(file -> !isUnreadable(file)).toList(), applied.hidden());
+        planned.files().stream().filter(file -> !staysAsItIs(file)).toList(), applied.hidden());
     return floors().of(id).flatMap(floors -> deletedPoints.next(planned, floors, settledIndex));
   }
 
@@ -227,6 +257,10 @@ final class OrderPlanner {
         && new FileLayout(store.durable(), applied)
             .next(merge -> merge.inputs().stream().noneMatch(this::isUnreadable))
             .isPresent();
+  }
+
+  private boolean staysAsItIs(SealedFile file) {
+    return isUnreadable(file) || edited.contains(file);
   }
 
   /** A file without a path stands for the result of a pending merge. */
