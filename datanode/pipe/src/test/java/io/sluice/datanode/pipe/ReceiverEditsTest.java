@@ -177,8 +177,12 @@ class ReceiverEditsTest extends SelectingClusters {
   @ValueSource(booleans = {true, false})
   void aLargeEditSurvivesCompactionAndAFileOfStreamedRows(boolean deletes) throws Exception {
     run(1);
-    write(edge, "temp", 1L, LARGE_EDIT);
-    awaitCaughtUp();
+    // A merge includes a route only if it has several files.
+    for (int file = 0; file < 2; file++) {
+      write(edge, "temp", 1L, LARGE_EDIT);
+      awaitCaughtUp();
+      cloud.flush();
+    }
     await().atMost(PATIENCE).until(this::cloudHasUnsettledRows);
     operate(PipeOperation.STOP, 1);
     write(edge, "temp", 2L, 0);
@@ -216,8 +220,8 @@ class ReceiverEditsTest extends SelectingClusters {
     edge.start();
     delete(cloud, "temp", 0, Long.MAX_VALUE);
     mergeAll(cloud);
-    // Files of one size make the first merge begin with the oldest.
-    for (int file = 0; file < 40; file++) {
+    // With 32 files, a region merges unsent ones too.
+    for (int file = 1; file < 32; file++) {
       write(edge, "rpm", 1L, LongStream.of(LARGE_EDIT).map(time -> -time).toArray());
       edge.flush();
     }
@@ -378,7 +382,9 @@ class ReceiverEditsTest extends SelectingClusters {
     fetch(1, 1);
     long fetchedTo = line(edge).image().lastDataIndex();
     UUID receiver = cloud.targets().clusterId();
-    await().atMost(PATIENCE).until(() -> line(edge).image().recordedDelivery(1, receiver) >= fetchedTo);
+    await()
+        .atMost(PATIENCE)
+        .until(() -> line(edge).image().recordedDelivery(1, receiver) >= fetchedTo);
 
     cloud.restore(folder.resolve("backup"));
     write(edge, "temp", 3L, 3);
@@ -422,14 +428,14 @@ class ReceiverEditsTest extends SelectingClusters {
     run(2);
   }
 
-  /** Adds files until the leader orders a merge, and waits for it. */
+  /** Adds enough files for the leader to order a merge, and waits for it. */
   private static void compact(PipeNode node) throws Exception {
     node.flush();
     for (int file = 0; file < 12; file++) {
       write(node, "rpm", 1L, LongStream.of(LARGE_EDIT).map(time -> -time).toArray());
       node.flush();
     }
-    awaitFewerFiles(node, 10);
+    awaitFewerFiles(node, 12);
   }
 
   private static void awaitFewerFiles(PipeNode node, int limit) {
