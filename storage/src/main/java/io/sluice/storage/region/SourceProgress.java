@@ -15,15 +15,32 @@ import java.util.Optional;
  * @param settlement which of the source's rows it may send again
  */
 public record SourceProgress(
-    Source source, long trackedAt, long deliveredTo, long rewoundAt, long rewoundTo, Settlement settlement) {
+    Source source,
+    long trackedAt,
+    long deliveredTo,
+    long rewoundAt,
+    long rewoundTo,
+    Settlement settlement) {
   /** Returns the progress after the changeset with this end is loaded at an index. */
   public SourceProgress after(long index, long end) {
-    return new SourceProgress(source, trackedAt, Math.max(deliveredTo, end), rewoundAt, rewoundTo, settlement.loaded(index));
+    return new SourceProgress(
+        source,
+        trackedAt,
+        Math.max(deliveredTo, end),
+        rewoundAt,
+        rewoundTo,
+        settlement.loaded(index));
   }
 
   /** Returns the progress after the entry at an index has settled the sender's log this far. */
   public SourceProgress settled(long index, long settledTo) {
-    return new SourceProgress(source, trackedAt, deliveredTo, rewoundAt, rewoundTo, settlement.settled(index, settledTo, deliveredTo));
+    return new SourceProgress(
+        source,
+        trackedAt,
+        deliveredTo,
+        rewoundAt,
+        rewoundTo,
+        settlement.settled(index, settledTo, deliveredTo));
   }
 
   /** Returns the progress of a sender that has lost its log after {@code keptTo}. */

@@ -39,8 +39,7 @@ public final class ReplacedPoints {
   /** More points than this are a clean-up, which must not displace the record of real edits. */
   private static final int FOUND_MAX = 4_096;
 
-  static final ReadCacheOptions CACHES =
-      new ReadCacheOptions(2 << 20, 1 << 20, 1 << 20, 64, true);
+  static final ReadCacheOptions CACHES = new ReadCacheOptions(2 << 20, 1 << 20, 1 << 20, 64, true);
 
   private final RegionImage image;
   private final List<SealedFile> inputs;

@@ -1,9 +1,5 @@
 package io.sluice.datanode.pipe;
 
-import java.util.UUID;
-import io.sluice.storage.region.SourceProgress;
-import io.sluice.storage.region.SealedFile;
-import java.util.stream.Collectors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -20,6 +16,8 @@ import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.Resend;
+import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.region.SourceProgress;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.tsfile.write.SealOptions;
@@ -29,6 +27,8 @@ import io.sluice.sync.receiver.port.LoadOutcome;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.apache.tsfile.enums.TSDataType;
 import org.junit.jupiter.api.Tag;

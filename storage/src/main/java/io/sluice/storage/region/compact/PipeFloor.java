@@ -1,9 +1,9 @@
 package io.sluice.storage.region.compact;
 
-import java.util.Optional;
 import io.sluice.storage.region.defer.Deferrals;
 import io.sluice.storage.region.image.RegionImage;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 
@@ -17,8 +17,8 @@ import java.util.stream.LongStream;
  *     it has not sent
  * @param deliveredTo files that end above this index must not expire; it is below the position
  *     while the pipe has skipped points that it is to send later
- * @param unmerged ends of files that must not be merged, because they lie at a border of the
- *     pipe's delivery, or because it must compare them with the points that they overwrite
+ * @param unmerged ends of files that must not be merged, because they lie at a border of the pipe's
+ *     delivery, or because it must compare them with the points that they overwrite
  * @param backedUpTo a restored receiver would need the files that end above this index again
  */
 public record PipeFloor(

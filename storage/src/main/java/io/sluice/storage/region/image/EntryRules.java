@@ -288,7 +288,9 @@ public final class EntryRules {
     boolean changesData = !changes.isEmpty();
     if (!load.late()) {
       changes.add(new Change.AppliedPositionSet(load.source(), load.set()));
-      SourceTracking.loaded(image, index, load).filter(progress -> changesData).ifPresent(changes::add);
+      SourceTracking.loaded(image, index, load)
+          .filter(progress -> changesData)
+          .ifPresent(changes::add);
     }
     // As with a client's deletion, since pipes may ship this one further.
     return new Decision(new Applied(index), changes, Set.of(), changesData, changesData);

@@ -1,7 +1,7 @@
 package io.sluice.storage.region.image;
 
-import io.sluice.storage.region.Settlement;
 import io.sluice.common.sync.Source;
+import io.sluice.storage.region.Settlement;
 import io.sluice.storage.region.SourceProgress;
 import io.sluice.storage.region.entry.LogEntry;
 import java.util.ArrayList;
@@ -22,7 +22,8 @@ final class SourceTracking {
     long trackedAt = track.times().empty() ? 0 : index;
     return new Change.SourceProgressSet(
         known == null
-            ? new SourceProgress(track.source(), trackedAt, track.deliveredTo(), 0, 0, Settlement.NONE)
+            ? new SourceProgress(
+                track.source(), trackedAt, track.deliveredTo(), 0, 0, Settlement.NONE)
             : known.rewound(index, track.deliveredTo()));
   }
 

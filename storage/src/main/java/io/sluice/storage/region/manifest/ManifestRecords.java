@@ -1,6 +1,5 @@
 package io.sluice.storage.region.manifest;
 
-import io.sluice.storage.region.Settlement;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceHistory;
@@ -12,6 +11,7 @@ import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.RegionView.Hidden;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.region.Settlement;
 import io.sluice.storage.region.SourceProgress;
 import io.sluice.storage.region.defer.Gap;
 import io.sluice.storage.region.entry.BaselineFields;
@@ -250,7 +250,8 @@ final class ManifestRecords {
         return readHidden(in, sync, kind);
       case SOURCE_PROGRESS_SET:
       case SETTLED_PROGRESS_SET:
-        return new Change.SourceProgressSet(SourceProgressFields.read(in, sync, kind == SETTLED_PROGRESS_SET));
+        return new Change.SourceProgressSet(
+            SourceProgressFields.read(in, sync, kind == SETTLED_PROGRESS_SET));
       case DEVICE_WRITTEN:
         String writtenDevice = EntryFields.readText(in);
         return new Change.DeviceWritten(writtenDevice, SyncBytes.readUuid(sync));

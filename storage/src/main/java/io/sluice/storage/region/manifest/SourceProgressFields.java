@@ -1,9 +1,9 @@
 package io.sluice.storage.region.manifest;
 
-import io.sluice.storage.region.Settlement;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SyncBytes;
 import io.sluice.common.time.TimeRange;
+import io.sluice.storage.region.Settlement;
 import io.sluice.storage.region.SourceProgress;
 import io.sluice.storage.region.entry.EntryFields;
 import java.io.DataInputStream;
@@ -19,7 +19,8 @@ final class SourceProgressFields {
 
   private SourceProgressFields() {}
 
-  static void write(DataOutputStream out, SourceProgress progress, boolean settles) throws IOException {
+  static void write(DataOutputStream out, SourceProgress progress, boolean settles)
+      throws IOException {
     SyncBytes.write(out, progress.source());
     out.writeLong(progress.trackedAt());
     out.writeLong(progress.deliveredTo());
@@ -35,12 +36,21 @@ final class SourceProgressFields {
     }
   }
 
-  static SourceProgress read(ByteBuffer in, DataInputStream sync, boolean settles) throws IOException {
+  static SourceProgress read(ByteBuffer in, DataInputStream sync, boolean settles)
+      throws IOException {
     Source source = SyncBytes.readSource(sync);
     long trackedAt = in.getLong();
     long deliveredTo = in.getLong();
     EntryFields.readRange(in); // Only version 0.4.0 uses it.
-    return new SourceProgress(source, trackedAt, deliveredTo, in.getLong(), in.getLong(), settles ? new Settlement(in.getLong(), in.getLong(), in.getLong(), in.getLong()) : Settlement.NONE);
+    return new SourceProgress(
+        source,
+        trackedAt,
+        deliveredTo,
+        in.getLong(),
+        in.getLong(),
+        settles
+            ? new Settlement(in.getLong(), in.getLong(), in.getLong(), in.getLong())
+            : Settlement.NONE);
   }
 
   static void writeMarks(DataOutputStream out, List<SourceProgress.Mark> marks) throws IOException {

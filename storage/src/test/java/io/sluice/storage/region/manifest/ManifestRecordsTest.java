@@ -1,6 +1,5 @@
 package io.sluice.storage.region.manifest;
 
-import io.sluice.storage.region.Settlement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.FormatPage;
@@ -23,6 +22,7 @@ import io.sluice.storage.region.Removals;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.SelectionStep;
+import io.sluice.storage.region.Settlement;
 import io.sluice.storage.region.SourceProgress;
 import io.sluice.storage.region.TypeChange;
 import io.sluice.storage.region.UnsentDrop;
@@ -75,7 +75,8 @@ class ManifestRecordsTest {
         new Change.CheckpointRemoved(SOURCE),
         new Change.SourceHistorySet(SOURCE, SourceHistory.NONE.withIndexes(2, 1)),
         new Change.SourceProgressSet(new SourceProgress(SOURCE, 1, 2, 3, 4, Settlement.NONE)),
- new Change.SourceProgressSet(new SourceProgress(SOURCE, 1, 2, 3, 4, new Settlement(5, 6, 7, 8))),
+        new Change.SourceProgressSet(
+            new SourceProgress(SOURCE, 1, 2, 3, 4, new Settlement(5, 6, 7, 8))),
         new Change.DeferralsSet(1, new Deferrals(List.of(), List.of(), 2)),
         new Change.LeaderBegan(1, 2),
         new Change.SeriesQuarantined(1, List.of(new QuarantinedSeries(KEY, 2, 3, 4, "type"))),

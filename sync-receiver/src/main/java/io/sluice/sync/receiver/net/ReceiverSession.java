@@ -408,7 +408,8 @@ public final class ReceiverSession {
             checkpoint.pipe().database(),
             positions,
             new SessionCheckpoint(host, opened.home(), checkpoint, positions, senderAddress),
-            new SessionSettlement(host, checkpoint.source(), checkpoint.pipe().database(), version()),
+            new SessionSettlement(
+                host, checkpoint.source(), checkpoint.pipe().database(), version()),
             new ChangesetParts(
                 host, lane, identity, checkpoint, hello.startTimeMs(), this::happened),
             new RoomHandler(host.cluster(), identity, hello, checkpoint.pipe().database()));

@@ -555,8 +555,11 @@ public final class RegionFeed implements Feed {
   private void checkpointed(long position) {
     UUID receivedBy = receiver;
     FeedConnection from = connection;
-    onOpener(() -> region.checkpointed(pipe.number(), receivedBy, position)
-          .ifPresent(index -> onLoop(() -> settle(from, index))));
+    onOpener(
+        () ->
+            region
+                .checkpointed(pipe.number(), receivedBy, position)
+                .ifPresent(index -> onLoop(() -> settle(from, index))));
   }
 
   private void settle(FeedConnection from, long index) {

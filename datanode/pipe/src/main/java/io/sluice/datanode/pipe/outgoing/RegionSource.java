@@ -1,6 +1,5 @@
 package io.sluice.datanode.pipe.outgoing;
 
-import io.sluice.datanode.pipe.plan.SettlementRules;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.BacklogOrder;
@@ -17,6 +16,7 @@ import io.sluice.datanode.pipe.plan.PassedRanges;
 import io.sluice.datanode.pipe.plan.Plan;
 import io.sluice.datanode.pipe.plan.Planner;
 import io.sluice.datanode.pipe.plan.RegionFacts;
+import io.sluice.datanode.pipe.plan.SettlementRules;
 import io.sluice.datanode.pipe.plan.Urgency;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.read.RegionReader;
@@ -348,7 +348,8 @@ public final class RegionSource implements SourceRegion {
     long completeTo = completeTo(pipeNumber, position);
     releaseRows(pipeNumber, completeTo);
     if (Planner.mustRecordDelivery(region.image(), pipeNumber, receiver, completeTo)
-        || SettlementRules.advances(region.image(), parts(), delivered(pipeNumber, receiver), completeTo)) {
+        || SettlementRules.advances(
+            region.image(), parts(), delivered(pipeNumber, receiver), completeTo)) {
       try {
         recordDelivery(pipeNumber, receiver, completeTo);
       } catch (IOException e) {

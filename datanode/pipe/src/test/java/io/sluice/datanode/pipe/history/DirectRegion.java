@@ -1,7 +1,5 @@
 package io.sluice.datanode.pipe.history;
 
-import io.sluice.storage.repeat.UnsettledCopies;
-import java.util.TreeSet;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.file.FlippedBit;
@@ -40,6 +38,7 @@ import io.sluice.storage.region.store.MemoryBudget;
 import io.sluice.storage.region.store.MissingFiles;
 import io.sluice.storage.region.store.RegionStore;
 import io.sluice.storage.repeat.RemovalSurvey;
+import io.sluice.storage.repeat.UnsettledCopies;
 import io.sluice.storage.tsfile.cut.ChunkCutter;
 import io.sluice.storage.tsfile.merge.TsFileMerger;
 import io.sluice.storage.tsfile.read.BlockChecksums;
@@ -60,6 +59,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;

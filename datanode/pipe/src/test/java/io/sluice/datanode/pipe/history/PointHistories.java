@@ -1,15 +1,16 @@
 package io.sluice.datanode.pipe.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.sluice.storage.repeat.UnsettledCopies;
-import io.sluice.storage.region.compact.PipeFloor;
+
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.Writes;
+import io.sluice.storage.region.compact.PipeFloor;
 import io.sluice.storage.region.entry.LogEntry;
+import io.sluice.storage.repeat.UnsettledCopies;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -80,7 +81,8 @@ final class PointHistories implements AutoCloseable {
   private boolean mixed;
   private boolean restored;
 
-  PointHistories(Path folder, boolean deletions, Proof proof, List<List<Change>> histories) throws IOException {
+  PointHistories(Path folder, boolean deletions, Proof proof, List<List<Change>> histories)
+      throws IOException {
     edge = new DirectRegion(folder.resolve("edge"), new UUID(1, 1));
     cloud = new DirectRegion(folder.resolve("cloud"), new UUID(2, 2));
     link = new DirectPipe(edge, cloud, folder);

@@ -1,6 +1,5 @@
 package io.sluice.datanode.pipe.history;
 
-import io.sluice.datanode.pipe.history.PointHistories.Proof;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.SimulationSize;
@@ -8,6 +7,7 @@ import io.sluice.common.file.DurableFiles;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.pipe.history.PointHistories.Change;
 import io.sluice.datanode.pipe.history.PointHistories.Event;
+import io.sluice.datanode.pipe.history.PointHistories.Proof;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +34,9 @@ class RepeatSimulationTest {
   void everyShortHistoryFollowsTheRule() throws Exception {
     List<String> violations = new ArrayList<>();
     for (List<Event> events :
-        sequences(EnumSet.complementOf(EnumSet.of(Event.SEAL, Event.OUTAGE)), SimulationSize.of("events", 2, 3))) {
+        sequences(
+            EnumSet.complementOf(EnumSet.of(Event.SEAL, Event.OUTAGE)),
+            SimulationSize.of("events", 2, 3))) {
       if (events.get(0) != Event.RESTORE_EDGE && events.get(0) != Event.RESTORE_CLOUD) {
         violations.addAll(violations(events, Proof.HASHES));
       }
@@ -61,7 +63,8 @@ class RepeatSimulationTest {
   void noAutomaticResendUndoesALargeEdit() throws Exception {
     List<String> violations = new ArrayList<>();
     Set<Event> automatic =
-        EnumSet.of(Event.DELIVER, Event.POWER_CUT, Event.MERGE, Event.SEAL, Event.OUTAGE, Event.GAP);
+        EnumSet.of(
+            Event.DELIVER, Event.POWER_CUT, Event.MERGE, Event.SEAL, Event.OUTAGE, Event.GAP);
     for (List<Event> events : sequences(automatic, SimulationSize.of("events", 2, 3))) {
       violations.addAll(violations(events, Proof.SETTLEMENT));
     }
@@ -84,20 +87,24 @@ class RepeatSimulationTest {
     return Stream.of(events.split(" ", -1)).map(Event::valueOf).toList();
   }
 
-  private List<String> violations(List<Event> events, Proof proof) throws IOException, StatusException {
+  private List<String> violations(List<Event> events, Proof proof)
+      throws IOException, StatusException {
     List<String> found = new ArrayList<>();
     violation(events, proof, true, EnumSet.allOf(Change.class)).ifPresent(found::add);
     violation(events, proof, false, EnumSet.allOf(Change.class)).ifPresent(found::add);
     // A deletion at the edge seals the rows of all points, so that old and new ones share no
     // memtable.
-    violation(events, proof, false, EnumSet.complementOf(EnumSet.of(Change.DELETE))).ifPresent(found::add);
+    violation(events, proof, false, EnumSet.complementOf(EnumSet.of(Change.DELETE)))
+        .ifPresent(found::add);
     return found;
   }
 
-  private Optional<String> violation(List<Event> events, Proof proof, boolean deletions, Set<Change> changes)
+  private Optional<String> violation(
+      List<Event> events, Proof proof, boolean deletions, Set<Change> changes)
       throws IOException, StatusException {
     Path home = Files.createTempDirectory(folder, "history");
-    try (var histories = new PointHistories(home, deletions, proof, sequences(changes, events.size()))) {
+    try (var histories =
+        new PointHistories(home, deletions, proof, sequences(changes, events.size()))) {
       histories.run(events);
       return Optional.empty();
     } catch (AssertionError e) {

@@ -1,6 +1,5 @@
 package io.sluice.datanode.replication.replica;
 
-import io.sluice.storage.repeat.UnsettledCopies;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.time.TimeRange;
@@ -22,6 +21,7 @@ import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.store.RegionStore;
 import io.sluice.storage.repeat.RemovalSurvey;
+import io.sluice.storage.repeat.UnsettledCopies;
 import io.sluice.storage.tsfile.cut.ChunkCutter;
 import io.sluice.storage.tsfile.cut.DeletedShare;
 import io.sluice.storage.tsfile.cut.TsFileCutter;
