@@ -73,6 +73,7 @@ public enum Feature {
   DISCARDED_POINTS(7, "RETRY PIPE ... QUARANTINE FORCE, and the quarantine of a deleted database"),
   TTL_SOURCES(7, "the record of the path that set a database's TTL"),
   CLAIMS_AT_LEADERS(7, "the detection of colliding points that arrive at different DataNodes"),
+  SETTLED_ROWS(7, "the record of the rows that a sender may repeat"),
   CLUSTER_SECRET(7, "the cluster secret"),
   UNLISTED_ADDRESSES(7, "the refusal of senders without a user at a cloud with an authority");
 

@@ -11,6 +11,7 @@ import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.RegionView.Hidden;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.region.Settlement;
 import io.sluice.storage.region.SourceProgress;
 import io.sluice.storage.region.defer.Gap;
 import io.sluice.storage.region.entry.BaselineFields;
@@ -73,6 +74,7 @@ final class ManifestRecords {
   private static final int DELETION_WITH_EFFECT = 93;
   private static final int REMOVALS_RECORDED = 94;
   private static final int SERIES_HELD_WITH_DISCARDS = 98;
+  private static final int SETTLED_PROGRESS_SET = 101;
 
   private ManifestRecords() {}
 
@@ -135,8 +137,9 @@ final class ManifestRecords {
       SyncBytes.write(out, set.source());
       set.history().write(out);
     } else if (change instanceof Change.SourceProgressSet set) {
-      out.writeByte(SOURCE_PROGRESS_SET);
-      SourceProgressFields.write(out, set.progress());
+      boolean settles = !set.progress().settlement().equals(Settlement.NONE);
+      out.writeByte(settles ? SETTLED_PROGRESS_SET : SOURCE_PROGRESS_SET);
+      SourceProgressFields.write(out, set.progress(), settles);
     } else if (change instanceof Change.DeferralsSet set) {
       boolean history = set.deferrals().gaps().stream().anyMatch(Gap::history);
       out.writeByte(history ? DEFERRALS_WITH_HISTORY_SET : DEFERRALS_SET);
@@ -248,7 +251,9 @@ final class ManifestRecords {
       case DELETION_WITH_EFFECT:
         return readHidden(in, sync, kind);
       case SOURCE_PROGRESS_SET:
-        return new Change.SourceProgressSet(SourceProgressFields.read(in, sync));
+      case SETTLED_PROGRESS_SET:
+        return new Change.SourceProgressSet(
+            SourceProgressFields.read(in, sync, kind == SETTLED_PROGRESS_SET));
       case DEVICE_WRITTEN:
         String writtenDevice = EntryFields.readText(in);
         return new Change.DeviceWritten(writtenDevice, SyncBytes.readUuid(sync));
