@@ -101,17 +101,27 @@ class CopiedEdgeIT {
       LocalNode copy = startCopy(edge, "silent", "watched");
       Path target = CLUSTERS.folder().resolve("backups");
       run(copy, "SET CONFIGURATION 'backup_target'='" + target + "'");
+      copy.maintain("backup", "--init");
+      List<Path> initialized = filesIn(target);
       eventually(() -> assertThat(column(copy, "SHOW BACKUP", "State")).containsExactly("OFF"));
       String reason = column(copy, "SHOW BACKUP", "Message").getFirst();
       assertThatThrownBy(() -> run(copy, "START BACKUP")).hasMessageContaining(reason);
       assertThatThrownBy(() -> run(copy, "VERIFY WEBHOOK alive")).hasMessageContaining(reason);
-      await().during(Duration.ofSeconds(5)).until(() -> pings.get() == 0 && !Files.exists(target));
+      await()
+          .during(Duration.ofSeconds(5))
+          .until(() -> pings.get() == 0 && filesIn(target).equals(initialized));
 
       run(copy, statement(reason, "SET CONFIGURATION \\S+"));
       eventually(() -> assertThat(column(copy, "SHOW BACKUP", "State")).containsExactly("OK"));
       eventually(() -> assertThat(pings).hasPositiveValue());
     } finally {
       webhook.stop(0);
+    }
+  }
+
+  private static List<Path> filesIn(Path directory) throws Exception {
+    try (Stream<Path> files = Files.walk(directory)) {
+      return files.sorted().toList();
     }
   }
 
