@@ -344,7 +344,7 @@ public final class RegionSource implements SourceRegion {
   @Override
   @SuppressWarnings(
       "FutureReturnValueIgnored") // The next checkpoint repeats a proposal that has failed.
-  public OptionalLong checkpointed(long pipeNumber, UUID receiver, long position) {
+  public synchronized OptionalLong checkpointed(long pipeNumber, UUID receiver, long position) {
     long completeTo = completeTo(pipeNumber, position);
     releaseRows(pipeNumber, completeTo);
     if (Planner.mustRecordDelivery(region.image(), pipeNumber, receiver, completeTo)
