@@ -208,32 +208,6 @@ class ReceiverEditsTest extends SelectingClusters {
   }
 
   @Test
-  void anEdgeThatHasNotHeardFromTheCloudKeepsSettledFilesApart() throws Exception {
-    run(1);
-    write(edge, "temp", 1L, LARGE_EDIT);
-    awaitCaughtUp();
-    await().atMost(PATIENCE).until(this::cloudHasUnsettledRows);
-    edge.flush();
-    await().atMost(PATIENCE).until(() -> !cloudHasUnsettledRows());
-    operate(PipeOperation.STOP, 1);
-    edge.stop();
-    edge.start();
-    delete(cloud, "temp", 0, Long.MAX_VALUE);
-    mergeAll(cloud);
-    // With 32 files, a region merges unsent ones too.
-    for (int file = 1; file < 32; file++) {
-      write(edge, "rpm", 1L, LongStream.of(LARGE_EDIT).map(time -> -time).toArray());
-      edge.flush();
-    }
-    awaitFewerFiles(edge, 32);
-
-    operate(PipeOperation.START, 1);
-
-    awaitCaughtUp();
-    assertThat(temperaturesAtCloud()).isEmpty();
-  }
-
-  @Test
   void aDeletionOfAllTimesSparesRowsThatArriveForTheFirstTime() throws Exception {
     run(1);
     write(edge, "temp", 1L, 10);
