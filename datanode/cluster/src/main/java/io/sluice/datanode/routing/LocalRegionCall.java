@@ -166,7 +166,7 @@ public final class LocalRegionCall implements RegionCall {
 
   /** Confirms the leadership, and returns its Raft term. */
   public long confirmedTerm() throws ElsewhereException {
-    return readable().state().term();
+    return readable(false).state().term();
   }
 
   /** Confirms the leadership before reading, since a deposed leader might return old data. */
