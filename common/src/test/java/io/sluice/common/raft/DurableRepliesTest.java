@@ -228,7 +228,10 @@ class DurableRepliesTest {
     barrier.await(leader).get(30, TimeUnit.SECONDS);
 
     resources.push(StalledFollower.begin("voter")::countDown);
-    Thread.sleep(transfer ? 0 : leader.properties().minRpcTimeoutMs() / 2);
+    if (!transfer) {
+      Duration afterLease = Duration.ofMillis(leader.properties().minRpcTimeoutMs() / 2);
+      await().pollDelay(afterLease).until(() -> true);
+    }
 
     assertThatThrownBy(() -> barrier.await(leader).get(30, TimeUnit.SECONDS))
         .hasRootCauseInstanceOf(IOException.class);
