@@ -120,5 +120,10 @@ public record PartsView(
   }
 
   @Override
+  public boolean isBorrowed() {
+    return true;
+  }
+
+  @Override
   public void close() {}
 }

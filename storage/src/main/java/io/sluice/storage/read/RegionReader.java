@@ -18,9 +18,9 @@ import org.apache.tsfile.read.common.block.TsBlock;
  */
 public interface RegionReader {
   /**
-   * Takes over {@code view} and closes it with the result, or before throwing. If the view keeps
-   * flushed memtables on the heap, the scan can fail with code 714 after its first block. The
-   * caller then continues with a new view.
+   * Takes over {@code view} and closes it with the result, or before throwing. If the view is not
+   * borrowed and keeps flushed memtables on the heap, the scan can fail with code 714 after its
+   * first block. The caller then continues with a new view.
    */
   RowBlocks scan(RegionView view, ScanRequest request) throws StatusException;
 

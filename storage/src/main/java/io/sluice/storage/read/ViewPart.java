@@ -97,6 +97,11 @@ public record ViewPart(RegionView whole, Predicate<SealedFile> kept, Predicate<M
     return whole.lastDeletion();
   }
 
+  @Override
+  public boolean isBorrowed() {
+    return true;
+  }
+
   /** Does nothing: the caller closes the underlying view. */
   @Override
   public void close() {}

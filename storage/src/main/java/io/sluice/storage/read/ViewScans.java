@@ -110,9 +110,12 @@ final class ViewScans {
       }
     }
 
-    /** A scan is listed after its first block, so that each one makes progress. */
+    /**
+     * A scan is listed after its first block, so that each one makes progress. Ending the scan of a
+     * borrowed view would free nothing, and its caller cannot continue with another view.
+     */
     private void list(RegionView view) {
-      if (!listed && !view.memory().isEmpty()) {
+      if (!listed && !view.isBorrowed() && !view.memory().isEmpty()) {
         listed = true;
         synchronized (open) {
           tables = view.memory();

@@ -22,6 +22,11 @@ public interface RegionView extends AutoCloseable {
   /** The last applied index this view shows. */
   long appliedIndex();
 
+  /** Returns whether somebody else holds its parts, so that closing it releases nothing. */
+  default boolean isBorrowed() {
+    return false;
+  }
+
   /** Series that any of the patterns matches, by path or alias, ordered by key. */
   List<SeriesInfo> series(List<PathPattern> patterns);
 

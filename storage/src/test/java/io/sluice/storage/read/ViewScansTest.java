@@ -17,6 +17,7 @@ import io.sluice.storage.tsfile.write.SealOptions;
 import io.sluice.storage.tsfile.write.TsFileSealer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.file.metadata.enums.CompressionType;
@@ -39,11 +40,7 @@ class ViewScansTest {
 
   @Test
   void onlyTheScansOfTheOldestFlushedMemtablesAreEnded() throws Exception {
-    UUID id = new UUID(1, 1);
-    RegionStore.create(folder, new ManifestIdentity(id, id, "root.x"));
-    var sealer = new TsFileSealer(SealOptions.DEFAULT);
-    try (RegionStore store =
-        RegionStore.open(folder, id, id, sealer, new MemoryBudget(1 << 30), MissingFiles.NOWHERE)) {
+    try (RegionStore store = open()) {
       write(store);
       RowBlocks oldest = scan(store.view());
       flush(store);
@@ -63,6 +60,33 @@ class ViewScansTest {
         rows.close();
       }
     }
+  }
+
+  /** The filter of a repeated changeset would take the failure for a corrupt file. */
+  @Test
+  void theScanOfABorrowedViewContinues() throws Exception {
+    try (RegionStore store = open()) {
+      write(store);
+      write(store);
+      try (RegionView view = store.view();
+          RowBlocks part = scan(ViewPart.sparing(view, Set.of()));
+          RowBlocks parts = scan(new PartsView(view.files(), view.memory(), view::hidden))) {
+        flush(store);
+
+        scan(store.view()).close();
+
+        assertThat(part.next()).isSameAs(BLOCK);
+        assertThat(parts.next()).isSameAs(BLOCK);
+      }
+    }
+  }
+
+  private RegionStore open() throws Exception {
+    UUID id = new UUID(1, 1);
+    RegionStore.create(folder, new ManifestIdentity(id, id, "root.x"));
+    var sealer = new TsFileSealer(SealOptions.DEFAULT);
+    return RegionStore.open(
+        folder, id, id, sealer, new MemoryBudget(1 << 30), MissingFiles.NOWHERE);
   }
 
   private RowBlocks scan(RegionView view) throws StatusException {
