@@ -12,12 +12,15 @@ import java.util.List;
  * new points.
  *
  * @param nowMs the time that includes all jumps, or {@link TrustedTime#UNKNOWN}
- * @param jumps the oldest comes first
+ * @param jumps the oldest comes first. Only the last one can be a step back.
  */
 public record ExpiryTime(long nowMs, List<Jump> jumps) {
   public static final ExpiryTime UNKNOWN = at(TrustedTime.UNKNOWN);
 
   static final int JUMPS_MAX = 64;
+
+  /** A correction can go back slightly further than the jumps, because clocks drift. */
+  private static final long TOLERANCE_MS = 600_000;
 
   /**
    * A step of the clock, or a time in which the node did not run.
@@ -41,7 +44,8 @@ public record ExpiryTime(long nowMs, List<Jump> jumps) {
 
   /** Returns the time from which a TTL is subtracted. */
   public long nowMs(long ttlMs) {
-    return nowMs - jumps.stream().filter(j -> j.ageMs() < ttlMs).mapToLong(Jump::sizeMs).sum();
+    long recentMs = jumps.stream().filter(j -> j.ageMs() < ttlMs).mapToLong(Jump::sizeMs).sum();
+    return nowMs - Math.max(0, recentMs);
   }
 
   /** Returns the time after the node has run for a while. */
@@ -50,18 +54,27 @@ public record ExpiryTime(long nowMs, List<Jump> jumps) {
         nowMs + runMs, jumps.stream().map(j -> new Jump(j.sizeMs(), j.ageMs() + runMs)).toList());
   }
 
-  /** Returns the time after the clock was set. A step back cancels the latest jumps. */
+  /**
+   * Returns the time after the clock was set. A step that returns towards an earlier time of this
+   * node cancels the latest jumps. One that goes back further is kept until it is corrected, as
+   * after each start of a machine without a battery.
+   */
   ExpiryTime setTo(long newMs) {
     List<Jump> all = new ArrayList<>(jumps);
-    if (newMs > nowMs) {
-      all.add(new Jump(newMs - nowMs, 0));
+    long stepMs = newMs - nowMs;
+    if (!all.isEmpty() && all.get(all.size() - 1).sizeMs() < 0) {
+      stepMs += all.remove(all.size() - 1).sizeMs();
     }
-    for (long backMs = nowMs - newMs; backMs > 0 && !all.isEmpty(); ) {
+    if (stepMs > 0 || -stepMs > all.stream().mapToLong(Jump::sizeMs).sum() + TOLERANCE_MS) {
+      all.add(new Jump(stepMs, 0));
+      stepMs = 0;
+    }
+    while (stepMs < 0 && !all.isEmpty()) {
       Jump latest = all.remove(all.size() - 1);
-      if (latest.sizeMs() > backMs) {
-        all.add(new Jump(latest.sizeMs() - backMs, latest.ageMs()));
+      stepMs += latest.sizeMs();
+      if (stepMs > 0) {
+        all.add(new Jump(stepMs, latest.ageMs()));
       }
-      backMs -= latest.sizeMs();
     }
     if (all.size() > JUMPS_MAX) {
       mergeClosest(all);

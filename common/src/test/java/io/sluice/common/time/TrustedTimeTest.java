@@ -179,6 +179,20 @@ class TrustedTimeTest {
     assertThat(time.expiryTime().nowMs(30 * DAY_MS)).isEqualTo(trueMs);
   }
 
+  @Test
+  void aClockThatStartsInThePastAfterEachBootDoesNotStopExpiry() {
+    run(DAY_MS);
+    for (int boot = 0; boot < 10; boot++) {
+      errorMs = -3 * YEAR_MS;
+      time = started(time.expiryTime(), 0);
+      run(2 * HOUR_MS);
+      assertThat(time.expiryTime().nowMs(30 * DAY_MS)).isEqualTo(trueMs + errorMs);
+      errorMs = 0;
+      run(DAY_MS);
+      assertThat(time.expiryTime().nowMs(30 * DAY_MS)).isEqualTo(trueMs);
+    }
+  }
+
   /** The node runs for eight hours a day, and its jumps are merged many times. */
   @Test
   void aNodeThatIsOffEveryNightStoresLittleMoreThanOneTtlOfItsPoints() {

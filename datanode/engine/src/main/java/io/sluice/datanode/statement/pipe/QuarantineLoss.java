@@ -21,6 +21,9 @@ public final class QuarantineLoss {
   private final List<RegionQuarantine> affected = new ArrayList<>();
   private final List<String> findings = new ArrayList<>();
 
+  /** Whether a series is already released. Its points cannot be given up before they are sent. */
+  private boolean released;
+
   private QuarantineLoss() {}
 
   /**
@@ -69,6 +72,11 @@ public final class QuarantineLoss {
       return "%s They stay on disk until you run RETRY PIPE name QUARANTINE FORCE. Cause: %s"
           .formatted(finding, e.getMessage());
     }
+    if (released) {
+      return finding
+          + " The pipe still sends those that you have released, and the others were deleted. If"
+          + " the cloud rejects a series again, give it up with RETRY PIPE name QUARANTINE FORCE.";
+    }
     return affected.isEmpty() ? finding : finding + " They were deleted.";
   }
 
@@ -95,15 +103,16 @@ public final class QuarantineLoss {
     List<String> series = new ArrayList<>();
     List<RegionQuarantine> found = new ArrayList<>();
     for (RegionQuarantine region : regions) {
-      List<String> unsent =
+      List<QuarantinedRange> unsent =
           region.list().stream()
               .filter(part -> !part.dropped() && !PipeQuarantine.rejoined(part, region.detail()))
               .filter(part -> !pipe.isSyncDeletions() || hasPoints(part))
-              .map(part -> part.series().key().path())
               .toList();
       if (!unsent.isEmpty()) {
         found.add(region);
-        series.addAll(unsent);
+        unsent.forEach(part -> series.add(part.series().key().path()));
+        released |=
+            !pipe.isSyncDeletions() && unsent.stream().anyMatch(part -> !part.series().held());
       }
     }
     if (!series.isEmpty()) {
