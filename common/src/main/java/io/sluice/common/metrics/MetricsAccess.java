@@ -40,9 +40,6 @@ public final class MetricsAccess {
       "Other hosts and the clients of a proxy need a token to read the metrics. Set"
           + " metrics_token_file at this node, and send the file's content in the header"
           + " Authorization: Bearer TOKEN.\n";
-  private static final String NEEDS_TLS =
-      "This node serves its metrics to other hosts only over TLS. Use https and trust the"
-          + " authority.pem of a DataNode, or add %s to plain_login_networks.\n";
 
   private final Predicate<InetAddress> isLocal;
   private final Predicate<InetAddress> needsNoTls;
@@ -106,7 +103,12 @@ public final class MetricsAccess {
       return Optional.empty();
     } else if (token != null && !(local || request.encrypted() || needsNoTls.test(client))) {
       // Comes before the token is checked, so the answer does not tell whether it is right.
-      return Optional.of(new MetricsResponse(403, NEEDS_TLS.formatted(client.getHostAddress())));
+      return Optional.of(
+          new MetricsResponse(
+              403,
+              ("This node serves its metrics to other hosts only over TLS. Use https and trust the"
+                      + " authority.pem of a DataNode, or add %s to plain_login_networks.\n")
+                  .formatted(client.getHostAddress())));
     }
     return hasToken(request)
         ? Optional.empty()

@@ -76,7 +76,7 @@ class DeletedInQuarantineTest extends ConnectedClusters {
     awaitQuarantine();
     deleteBefore(files);
     // Only a region with many files merges those that a pipe still needs.
-    for (long time = files; time < 3 * files; time++) {
+    for (long time = files; time < 3L * files; time++) {
       put(TSDataType.INT64, time, time);
       edge.flush();
     }
