@@ -37,8 +37,8 @@ public final class MetricsAccess {
       List.of("forwarded", "x-forwarded-for", "x-real-ip");
 
   private static final String NEEDS_TOKEN =
-      "Other hosts and the clients of a proxy need a token to read the metrics. Set"
-          + " metrics_token_file at this node, and send the file's content in the header"
+      "Other hosts and the clients of a proxy need a token to read the metrics. Send"
+          + " the content of this node's metrics_token_file in the header"
           + " Authorization: Bearer TOKEN.\n";
 
   private final Predicate<InetAddress> isLocal;

@@ -115,7 +115,7 @@ public enum ProblemCode {
       Severity.CRITICAL,
       InCause.LABELLED,
       10,
-      "Run SHOW PIPE ... QUARANTINE at the sender, widen the series or remove the alias at the receiver, and run RETRY PIPE ... QUARANTINE. From the cloud, use INSPECT SENDERS name QUARANTINE and RETRY SENDERS name QUARANTINE. Deleting the series loses the points that the sender no longer has. To give up quarantined points, delete them at the sender and run RETRY PIPE ... QUARANTINE FORCE."),
+      "Run SHOW PIPE ... QUARANTINE at the sender, widen the series or remove the alias at the receiver, and run RETRY PIPE ... QUARANTINE. From the cloud, use INSPECT SENDERS name QUARANTINE and RETRY SENDERS name QUARANTINE. If the type cannot be widened, export the series at the receiver and delete it there. To give up quarantined points, delete them at the sender and run RETRY PIPE ... QUARANTINE FORCE, which discards the deleted points of all quarantined series."),
   SERIES_WAITING(
       Origin.PIPE,
       Severity.CRITICAL,

@@ -48,6 +48,9 @@ class DeletedBacklogIT {
 
       edge.run("RETRY PIPE p QUARANTINE FORCE");
       holds(edge);
+      assertThat(both.edge().dataNodes().get(0).home().resolve("logs/standalone/audit.log"))
+          .content()
+          .contains("runs: RETRY PIPE p QUARANTINE FORCE");
       soon(
           () -> {
             Sql.Table regions = edge.table("SHOW PIPE p DETAILS");

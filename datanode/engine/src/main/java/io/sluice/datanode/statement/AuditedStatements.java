@@ -73,6 +73,7 @@ final class AuditedStatements {
           PipeStatement.Alter.class,
           PipeStatement.Start.class,
           PipeStatement.Stop.class,
+          PipeStatement.RetryQuarantine.class,
           PipeStatement.Drop.class,
           PipeStatement.DropIfPresent.class,
           ProblemStatement.DropWebhook.class,

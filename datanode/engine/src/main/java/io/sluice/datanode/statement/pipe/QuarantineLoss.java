@@ -49,7 +49,7 @@ public final class QuarantineLoss {
       throw new StatusException(
           StatusCode.PIPE_ERROR,
           String.join(" ", loss.findings)
-              + " Nothing was deleted. SHOW PIPE name QUARANTINE lists the causes, and RETRY PIPE name QUARANTINE sends the series. To discard them, use DELETE DATABASE ... FORCE.");
+              + " Nothing was deleted. SHOW PIPE name QUARANTINE lists the causes, and RETRY PIPE name QUARANTINE sends the series while the pipe is running. To discard them, use DELETE DATABASE ... FORCE.");
     }
     return loss;
   }
