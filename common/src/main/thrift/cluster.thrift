@@ -1991,6 +1991,29 @@ struct WrittenTimesResp {
   3: optional list<SeriesWrittenTimes> series
 }
 
+/** See HorizonsRequest. Each series has a device and a measurement. */
+struct HorizonsReq {
+  1: required string region
+  2: required list<string> devices
+  3: required list<string> measurements
+  4: required i64 afterIndex
+  5: required i64 afterEpoch
+  6: required i32 precision
+}
+
+/** See SeriesHorizon. */
+struct SeriesHorizonInfo {
+  1: required i64 last
+  2: required map<i64, i64> ends
+  3: required i64 advancedFirst
+  4: required i64 advancedLast
+}
+
+struct HorizonsResp {
+  1: required Status status
+  2: optional list<SeriesHorizonInfo> series
+}
+
 /** See RemovalHistory.Query. */
 struct RemovalHistoryReq {
   1: required string region
@@ -2133,6 +2156,8 @@ service DataNodeService {
   ContinuousQueryRunResp advanceContinuousQuery(1: ContinuousQueryRun run)
   /** Answered by the region's leader. Since 0.5.0. */
   WrittenTimesResp writtenTimes(1: WrittenTimesReq req)
+  /** Answered by the region's leader. Since 0.7.0. */
+  HorizonsResp horizons(1: HorizonsReq req)
   /** Answered by the region's leader. Since 0.5.0. */
   RemovalHistoryResp removalHistory(1: RemovalHistoryReq req)
 

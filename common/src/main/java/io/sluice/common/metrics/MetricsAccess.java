@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides who may read the metrics, whose labels name databases, pipes and edges: this machine, and
- * whoever sends the token in {@code metrics_token_file} over TLS (ADR 122). Immutable.
+ * any client that sends the token in {@code metrics_token_file} over TLS (ADR 122). Immutable.
  */
 public final class MetricsAccess {
   private static final Logger LOG = LoggerFactory.getLogger(MetricsAccess.class);

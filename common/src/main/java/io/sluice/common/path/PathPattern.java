@@ -20,6 +20,9 @@ public final class PathPattern {
 
   private static final String ANY_NODES = "**";
 
+  /** Matches every series. */
+  public static final PathPattern ALL = parse("root.**");
+
   private final List<String> nodes;
 
   private PathPattern(List<String> nodes) {

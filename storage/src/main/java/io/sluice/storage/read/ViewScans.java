@@ -20,7 +20,7 @@ import org.apache.tsfile.read.common.block.TsBlock;
 final class ViewScans {
   private final long flushedBytesMax;
 
-  /** The scans that have memtables, from the oldest on. Guarded by itself. */
+  /** The scans that have memtables, from the oldest on. Synchronize on it for access. */
   private final Set<Scan> open = new LinkedHashSet<>();
 
   private record Source(RegionView view, NextRows rows) {}
@@ -61,7 +61,10 @@ final class ViewScans {
   }
 
   private final class Scan implements RowBlocks {
-    /** Empty while a block is being read, and after the end. Whoever empties it owns the view. */
+    /**
+     * Empty while a block is being read, and after the end. The thread that empties it owns the
+     * view.
+     */
     private final AtomicReference<Source> idle;
 
     private final Reservation memory;

@@ -175,6 +175,11 @@ public interface RegionView extends AutoCloseable {
       return points(key);
     }
 
+    /** Returns a timestamp that no point of the entries after a log index precedes. */
+    default long earliestAfter(long index) {
+      return Long.MIN_VALUE;
+    }
+
     /** Returns the points of the entries after a log index. */
     default List<SeriesPoints> writtenAfter(long index) {
       return List.of();

@@ -4,6 +4,7 @@ import io.sluice.common.device.DeviceReporter;
 import io.sluice.common.problem.Finding;
 import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.sync.BackupRounds;
+import io.sluice.common.sync.Completeness;
 import io.sluice.common.sync.ManagedKind;
 import io.sluice.common.sync.PipeCondition.State;
 import io.sluice.common.sync.SinkAttribute;
@@ -18,8 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 
 /**
  * What a waiting copy tells a receiver: only that it waits, and that it accepts START SENDERS.
@@ -50,8 +51,10 @@ record CopyHeartbeats(Finding finding, BooleanSupplier over, Runnable confirm)
   }
 
   @Override
-  public void measure(Consumer<Measurement> result) {
-    result.accept(new Measurement(state(), List.of(finding), Optional.empty()));
+  public void measure(BiConsumer<Measurement, Completeness> result) {
+    result.accept(
+        new Measurement(state(), List.of(finding), Optional.empty()),
+        new Completeness(0, List.of(), List.of()));
   }
 
   @Override

@@ -7,8 +7,11 @@ import io.sluice.common.node.NodeProblems;
 import io.sluice.common.problem.Finding;
 import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.sync.BackupRounds;
+import io.sluice.common.sync.Completeness;
 import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.sync.PipeCondition.State;
+import io.sluice.common.sync.PipeSelection;
+import io.sluice.common.sync.RegionCompleteness;
 import io.sluice.common.sync.WaitingCopy;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.manage.Directive;
@@ -30,6 +33,7 @@ import io.sluice.sync.sender.report.FeedReport;
 import io.sluice.sync.sender.report.Measurement;
 import io.sluice.sync.sender.report.PipeConditions;
 import io.sluice.sync.sender.report.Reception;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -39,6 +43,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -302,12 +307,30 @@ final class PipeHeartbeats {
     }
 
     @Override
-    public void measure(Consumer<Measurement> result) {
+    public void measure(BiConsumer<Measurement, Completeness> result) {
       measurements.execute(
           () -> {
             awaitsAnswer = backups.beforeHeartbeat(spec.number(), spec.scope().revision());
-            result.accept(condition().and(generalFindings()));
+            result.accept(condition().and(generalFindings()), completeness());
           });
+    }
+
+    private Completeness completeness() {
+      long clockMs = terms.epochMs();
+      PipeSelection selection = spec.scope().selection();
+      Stream<RegionCompleteness> unused =
+          regions.unused(spec.number()).stream()
+              .filter(region -> selection.overlapsDatabase(region.database()));
+      Stream<RegionCompleteness> fed =
+          sender.feedsOf(spec).stream().flatMap(feed -> feed.completeness().stream());
+      return new Completeness(
+              clockMs,
+              selection.patterns(),
+              Stream.concat(unused, fed)
+                  .sorted(Comparator.comparing(RegionCompleteness::region))
+                  .limit(Completeness.REGIONS_MAX)
+                  .toList())
+          .forReceiver(spec.scope().prefix());
     }
 
     private Measurement condition() {

@@ -523,6 +523,14 @@ public final class SyncSender implements AutoCloseable {
         .toList();
   }
 
+  /** Returns the feeds of a pipe, unless its selection has changed since. */
+  synchronized List<Feed> feedsOf(PipeSpec spec) {
+    PipeFeeds pipe = pipes.get(spec.number());
+    return pipe == null || !pipe.spec().scope().equals(spec.scope())
+        ? List.of()
+        : List.copyOf(pipe.all());
+  }
+
   /** One per pipe known here and region it has a feed for. May block for the regions. */
   public List<FeedReport> reports() {
     List<Feed> feeds = new ArrayList<>();

@@ -36,6 +36,7 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.common.ttl.ExpiryCutoffs;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.UUID;
 
 /** One message of the sync protocol. Indexes are log indexes of the sender's region. */
@@ -203,8 +204,21 @@ public sealed interface Frame {
       HeartbeatInterval interval)
       implements FromSender {}
 
-  /** Shows that the sender is alive. Since version 4. */
-  record Heartbeat(PipeCondition condition) implements FromSender {}
+  /**
+   * Shows that the sender is alive. Since version 4.
+   *
+   * @param clockMs the time as of which the latest {@link DeliveryReport} holds; since version 8
+   */
+  record Heartbeat(PipeCondition condition, OptionalLong clockMs) implements FromSender {
+    /** Creates a heartbeat that says nothing about completeness. */
+    public Heartbeat(PipeCondition condition) {
+      this(condition, OptionalLong.empty());
+    }
+  }
+
+  /** Says how far a pipe is complete. See {@link CompletenessFrames}. Since version 8. */
+  record DeliveryReport(long clockMs, ByteBuffer regions, ByteBuffer progress)
+      implements FromSender {}
 
   /** A frame by which a receiver manages a sender (ADR 80). Since version 5. */
   sealed interface OfManagement extends Frame {}

@@ -77,7 +77,9 @@ final class FrameBody {
     } else if (frame instanceof Frame.Introduction) {
       return HeartbeatBody.INTRODUCTION;
     } else if (frame instanceof Frame.Heartbeat heartbeat) {
-      return HeartbeatBody.type(heartbeat.condition());
+      return HeartbeatBody.type(heartbeat);
+    } else if (frame instanceof Frame.DeliveryReport) {
+      return HeartbeatBody.DELIVERY_REPORT;
     } else if (frame instanceof Frame.HeartbeatAck) {
       return HeartbeatBody.HEARTBEAT_ACK;
     } else if (frame instanceof Frame.Precision) {
@@ -158,6 +160,7 @@ final class FrameBody {
             || type == ManagementBody.DIRECTIVES
             || type == ManagementBody.DEVICES
             || type == ManagementBody.DEVICE_LIST
+            || type == HeartbeatBody.DELIVERY_REPORT
             || type == PropertyBody.PROPERTIES
         ? FrameLimits.BODY_BYTES_MAX
         : FrameLimits.OTHER_BODY_BYTES_MAX;
@@ -201,7 +204,9 @@ final class FrameBody {
     } else if (frame instanceof Frame.OfCoverage coverage) {
       CoverageBody.write(coverage, out);
     } else if (frame instanceof Frame.Heartbeat heartbeat) {
-      HeartbeatBody.write(heartbeat.condition(), out);
+      HeartbeatBody.write(heartbeat, out);
+    } else if (frame instanceof Frame.DeliveryReport report) {
+      HeartbeatBody.write(report, out);
     } else if (frame instanceof Frame.Notice notice) {
       SyncBytes.write(out, notice.source());
       out.writeLong(notice.pipeNumber());
@@ -339,6 +344,8 @@ final class FrameBody {
       case HeartbeatBody.INTRODUCTION -> HeartbeatBody.readIntroduction(in);
       case HeartbeatBody.HEARTBEAT -> HeartbeatBody.readHeartbeat(in, false);
       case HeartbeatBody.GAP_HEARTBEAT -> HeartbeatBody.readHeartbeat(in, true);
+      case HeartbeatBody.TIMED_HEARTBEAT -> HeartbeatBody.readTimedHeartbeat(in);
+      case HeartbeatBody.DELIVERY_REPORT -> HeartbeatBody.readDeliveryReport(in);
       case HeartbeatBody.HEARTBEAT_ACK -> new Frame.HeartbeatAck(readReceivers(in));
       case PRECISION ->
           new Frame.Precision(

@@ -64,6 +64,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -186,6 +187,22 @@ class FrameBytesTest {
                 new ExpiryCutoffs(ttl, 1_700),
                 new ExpiredPoints(3, Map.of(7, 4L)),
                 TimeSet.of(new TimeRange(5, 6)))));
+    frames.put(
+        "delivery_report",
+        new Frame.DeliveryReport(
+            7, ByteBuffer.wrap(new byte[] {1, 2}), ByteBuffer.wrap(new byte[] {3})));
+    frames.put(
+        "idle_heartbeat",
+        new Frame.Heartbeat(
+            new PipeCondition(
+                PipeCondition.State.CURRENT, "", Optional.of(new PipeCondition.Unsent(0, 0, 0, 0))),
+            OptionalLong.of(7)));
+    frames.put(
+        "timed_heartbeat",
+        new Frame.Heartbeat(
+            new PipeCondition(
+                PipeCondition.State.BEHIND, "", Optional.of(new PipeCondition.Unsent(1, 2, 4, 3))),
+            OptionalLong.of(7)));
     frames.put("retention_tag", new Frame.RetentionTag(-2));
     frames.put("digests", new Frame.Digests(List.of(new RangeHash(7, 8, 9), RangeHash.tooMany())));
     frames.put(

@@ -8,6 +8,7 @@ import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.Source;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.ttl.ExpiredPoints;
+import io.sluice.datanode.request.HorizonsRequest;
 import io.sluice.datanode.request.QuarantineRequest;
 import io.sluice.datanode.request.QuarantinedRange;
 import io.sluice.datanode.request.RegionRequest;
@@ -16,6 +17,7 @@ import io.sluice.datanode.request.SeriesRequest;
 import io.sluice.datanode.request.SummaryRequest;
 import io.sluice.datanode.request.SyncStateRequest;
 import io.sluice.storage.change.RemovalHistory;
+import io.sluice.storage.change.SeriesHorizon;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
@@ -40,6 +42,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -53,6 +56,9 @@ import org.apache.tsfile.utils.Binary;
  * tests.
  */
 public final class FakeRegionAccess implements RegionAccess {
+  /** By the path of the series. */
+  public final Map<String, SeriesHorizon> horizons = new ConcurrentHashMap<>();
+
   /** What the one pipe has quarantined. */
   public List<QuarantinedRange> held = List.of();
 
@@ -262,6 +268,11 @@ public final class FakeRegionAccess implements RegionAccess {
       return (T) summaries(wanted.summaries());
     } else if (request instanceof RemovalHistoryRequest) {
       return (T) new RemovalHistory(LogPosition.START, 0, ExpiredPoints.NONE, List.of(), Map.of());
+    } else if (request instanceof HorizonsRequest wanted) {
+      return (T)
+          wanted.series().stream()
+              .map(key -> horizons.getOrDefault(key.path(), SeriesHorizon.UNLIMITED))
+              .toList();
     } else if (request instanceof QuarantineRequest) {
       return (T) held;
     } else if (request instanceof SyncStateRequest state && state.source().equals(Source.LOAD)) {

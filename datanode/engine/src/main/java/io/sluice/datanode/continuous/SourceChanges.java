@@ -15,7 +15,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.stream.Collectors;
 
 /** Reads the writes to series from their regions, in rounds of limited size. Not thread-safe. */
 final class SourceChanges {
@@ -68,15 +67,8 @@ final class SourceChanges {
 
   /** Returns the next writes of the series that have any. */
   Map<SeriesKey, StaleWindows.Written> next() throws StatusException {
-    List<List<Pending>> requests = new ArrayList<>();
-    for (List<Pending> ofRegion :
-        pending.stream()
-            .collect(Collectors.groupingBy(one -> one.series().region().id()))
-            .values()) {
-      for (int from = 0; from < ofRegion.size(); from += REQUEST_SERIES_MAX) {
-        requests.add(ofRegion.subList(from, Math.min(ofRegion.size(), from + REQUEST_SERIES_MAX)));
-      }
-    }
+    List<List<Pending>> requests =
+        SelectedSeries.byRegion(pending, Pending::series, REQUEST_SERIES_MAX);
     List<ChangedTimes> answers = regions.each(requests, this::ask);
     Map<SeriesKey, StaleWindows.Written> written = new HashMap<>();
     pending = new ArrayList<>();

@@ -1,5 +1,6 @@
 package io.sluice.datanode.continuous;
 
+import io.sluice.common.continuous.LogPosition;
 import io.sluice.common.continuous.QueryProgress;
 import io.sluice.common.continuous.ResultState;
 import io.sluice.common.continuous.SkippedWindows.Cause;
@@ -13,8 +14,10 @@ import io.sluice.common.ttl.ExpiredPoints;
 import io.sluice.datanode.continuous.core.Loss;
 import io.sluice.datanode.continuous.core.SourceFacts;
 import io.sluice.datanode.query.plan.SelectedSeries;
+import io.sluice.datanode.query.plan.SenderHorizons;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.storage.change.RemovalHistory;
+import io.sluice.storage.change.SeriesHorizon;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.DeletionEffect;
 import java.util.ArrayList;
@@ -38,6 +41,10 @@ final class SourceLosses implements SourceFacts {
   private final List<Loss.Restored> restores;
   private final long now;
   private final SourceRows rows;
+  private final Map<UUID, LogPosition> positions;
+
+  /** Null until it is needed. */
+  private Map<SeriesKey, SeriesHorizon> horizons;
 
   /** The series that no longer exist, by measurement. */
   private final Map<String, List<Departure>> departures = new HashMap<>();
@@ -56,9 +63,9 @@ final class SourceLosses implements SourceFacts {
     this.regions = context.regions();
     this.series = sources.series();
     this.known = known;
+    this.positions = before.positions();
     // The series that record gaps are in the same regions, but do not match the patterns.
-    List<PathPattern> deleted =
-        series.gaps() == null ? patterns : List.of(PathPattern.parse("root.**"));
+    List<PathPattern> deleted = series.gaps() == null ? patterns : List.of(PathPattern.ALL);
     this.histories = new RegionHistories(regions, deleted, before.positions());
     this.rows = new SourceRows(series, context.isUpgraded(before));
     if (context.isUpgraded(before)) {
@@ -175,6 +182,15 @@ final class SourceLosses implements SourceFacts {
   private static Loss.Reset reset(ResultState.Departed database, TimeSet correctedSince) {
     return new Loss.Reset(
         database.rows(), database.until(), /* beforeQuery= */ false, correctedSince);
+  }
+
+  @Override
+  public TimeRange completed(SeriesKey key) throws StatusException {
+    if (horizons == null) {
+      horizons = SenderHorizons.of(regions, series.all(), positions);
+    }
+    var shown = new TimeRange(regions.firstShownTime(key.device()), Long.MAX_VALUE);
+    return horizons.get(key).advanced().intersect(shown);
   }
 
   @Override

@@ -33,8 +33,6 @@ public final class SessionViews {
   /** Settings reach every reader of a view, so they must not be able to name a series. */
   private static final Pattern SETTING = Pattern.compile("[\\w-]{1,40}");
 
-  private static final PathPattern EVERYTHING = PathPattern.parse("root.**");
-
   private final SavedViewStore store;
   private final Account account;
   private final SessionSchema.Lister lister;
@@ -86,7 +84,7 @@ public final class SessionViews {
     }
     if (readableAtSomeSite == null) {
       readableAtSomeSite =
-          lister.list(EVERYTHING, Need.reading(() -> List.of(EVERYTHING))).stream()
+          lister.list(PathPattern.ALL, Need.reading(() -> List.of(PathPattern.ALL))).stream()
               .map(series -> atAllSites(PathPattern.parse(series.key().path())))
               .collect(toSet());
     }

@@ -1,6 +1,7 @@
 package io.sluice.datanode.statement;
 
 import io.sluice.common.feature.Feature;
+import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
@@ -60,7 +61,7 @@ record RegionRepair(ClusterRegions regions) {
   private record Finding(TimeRange times, String result, String note) {}
 
   private List<RegionInfo> select(List<Integer> numbers) throws StatusException {
-    regions.refreshIfReachable();
+    regions.refreshForRead(List.of(PathPattern.ALL));
     List<RegionInfo> all = regions.catalog().getRegions();
     for (int number : numbers) {
       if (all.stream().noneMatch(info -> info.getId() == number)) {

@@ -1,7 +1,5 @@
 package io.sluice.sim.sync;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.sluice.common.feature.Feature;
 import io.sluice.common.sync.Coverage;
 import io.sluice.common.sync.Route;
@@ -59,7 +57,7 @@ final class PlannedChangesets {
               position,
               wanted,
               1 + world.random.nextInt(6),
-              feature -> feature.level() < Feature.HELD_VALUES.level() || defersProgress());
+              feature -> feature.level() < Feature.HELD_VALUES.level() || hasFeatureLevel6());
       Plan plan = Planner.plan(facts, position, wanted);
       if (plan instanceof Plan.Wait) {
         return Optional.empty();
@@ -67,7 +65,6 @@ final class PlannedChangesets {
       if (plan instanceof Plan.Send send) {
         completes = CoverageRules.completedBy(facts, send.end(), wanted);
         Ready ready = changeset(send, wanted);
-        checkProgress(send, ready, wanted);
         region.skip(position, send.passesRowsTo());
         return Optional.of(ready);
       }
@@ -86,33 +83,9 @@ final class PlannedChangesets {
     }
   }
 
-  /** The other histories are those of a region without a collector, below feature level 6. */
-  private boolean defersProgress() {
+  /** The other histories are those of a cluster that is still being upgraded. */
+  private boolean hasFeatureLevel6() {
     return world.seed % 3 > 0;
-  }
-
-  /** A collector's progress must not travel before any gap has sent what was written earlier. */
-  private void checkProgress(Plan.Send send, Ready ready, Wanted wanted) {
-    boolean history =
-        send.content() instanceof Plan.History
-            || (send.content() instanceof Plan.Sliced sliced && sliced.gap().history());
-    if (!defersProgress() || history || ready.kind() != Frame.Content.POINTS) {
-      return;
-    }
-    long completeTo =
-        region.image().deferralsOf(wanted.pipeNumber()).backlog().gaps().stream()
-            .filter(gap -> !gap.history())
-            .mapToLong(gap -> gap.completeTo(send.end()))
-            .reduce(send.end(), Math::min);
-    List<Point> sent = new ArrayList<>(Point.read(ready.content()));
-    ready.range().rows().stream()
-        .flatMap(rows -> rows.batches().stream())
-        .flatMap(batch -> batch.columns().stream())
-        .forEach(column -> sent.add(Point.of(column)));
-    sent.retainAll(region.pointsIn(completeTo, region.logEnd()));
-    assertThat(sent)
-        .as("points of %s, which were written after %d", send, completeTo)
-        .noneMatch(point -> point.place().series() == Point.PROGRESS);
   }
 
   private Set<Long> unreceivedSlices(long position, Wanted wanted) {

@@ -1,7 +1,6 @@
 package io.sluice.sim.sync;
 
 import io.sluice.common.sync.rows.SeriesPoints;
-import io.sluice.common.value.Quality;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
@@ -22,9 +21,6 @@ record Point(Place place, long value) {
   static final int TIMES = 4;
   static final int BYTES = 20;
 
-  /** The series in which a collector records its progress. */
-  static final int PROGRESS = 0;
-
   /** The series and time of a value. */
   record Place(int series, long time) implements Comparable<Place> {
     @Override
@@ -43,7 +39,7 @@ record Point(Place place, long value) {
   }
 
   static SeriesKey key(int series) {
-    return new SeriesKey(device(series), series == PROGRESS ? Quality.SEQUENCE : "s");
+    return new SeriesKey(device(series), "s");
   }
 
   /**

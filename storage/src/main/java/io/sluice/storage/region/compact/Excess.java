@@ -77,12 +77,12 @@ public record Excess(Map<Long, Long> positions, long after, long bytes, boolean 
   /** The progress of collectors may still be waiting. */
   private boolean hasDeliveredValues(SealedFile file, RegionImage applied) {
     return positions.keySet().stream()
-        .noneMatch(pipe -> needs(pipe, file, applied, applied.deferralsOf(pipe).backlog()));
+        .noneMatch(pipe -> needs(pipe, file, applied, applied.deferralsOf(pipe)));
   }
 
   private boolean isBacklog(SealedFile file, RegionImage applied) {
     return positions.entrySet().stream()
-        .anyMatch(pipe -> applied.deferralsOf(pipe.getKey()).backlog().owes(file, pipe.getValue()));
+        .anyMatch(pipe -> applied.deferralsOf(pipe.getKey()).owes(file, pipe.getValue()));
   }
 
   boolean needs(long pipe, SealedFile file, RegionImage applied) {

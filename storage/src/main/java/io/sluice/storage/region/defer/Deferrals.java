@@ -4,7 +4,6 @@ import io.sluice.storage.region.SealedFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -46,18 +45,12 @@ public record Deferrals(List<Gap> gaps, List<Sequel> sequels, long boundary) {
     return complete;
   }
 
-  /** Returns these deferrals without the few points that only wait for the other gaps. */
-  public Deferrals backlog() {
-    return new Deferrals(
-        gaps.stream().filter(gap -> !gap.series().isProgress()).toList(), sequels, boundary);
-  }
-
   /** Returns the index up to which the gaps that have further slices to log have logged all. */
-  public OptionalLong backlogDoneTo() {
-    return backlog().gaps.stream()
-        .filter(gap -> !gap.history() && !gap.isFinishedAt(Long.MAX_VALUE))
+  private static long loggedTo(List<Gap> all) {
+    return all.stream()
+        .filter(gap -> !gap.series().isProgress() && !gap.isFinishedAt(Long.MAX_VALUE))
         .mapToLong(gap -> gap.doneTo(Long.MAX_VALUE))
-        .min();
+        .reduce(Long.MAX_VALUE, Math::min);
   }
 
   /** Returns whether a pipe at this position has yet to send points of a file. */
@@ -100,7 +93,7 @@ public record Deferrals(List<Gap> gaps, List<Sequel> sequels, long boundary) {
   /** Returns the newest gap that a new one from this position should extend, if there is one. */
   public Optional<Gap> extendedFrom(long position) {
     boolean crowded = isCrowded(gaps);
-    return backlog().gaps.stream()
+    return gaps.stream()
         .filter(gap -> !gap.history() && (crowded || gap.upTo() > position))
         .reduce((older, newer) -> newer);
   }
@@ -123,7 +116,7 @@ public record Deferrals(List<Gap> gaps, List<Sequel> sequels, long boundary) {
    * @param withBulk whether the rows that an open gap takes count too
    */
   public long liveTo(long position, long streamedTo, boolean withBulk) {
-    return backlog().gaps.stream()
+    return gaps.stream()
         .filter(
             gap ->
                 !gap.history()
@@ -137,7 +130,7 @@ public record Deferrals(List<Gap> gaps, List<Sequel> sequels, long boundary) {
 
   /** Returns the gap that takes the new rows of the bulk, if there is one. */
   public Optional<Gap> openGap() {
-    return backlog().gaps.stream().filter(gap -> gap.upTo() == Gap.OPEN).findFirst();
+    return gaps.stream().filter(gap -> gap.upTo() == Gap.OPEN).findFirst();
   }
 
   /**
@@ -225,11 +218,7 @@ public record Deferrals(List<Gap> gaps, List<Sequel> sequels, long boundary) {
       boolean open = series.isProgress() || (series.isBulk() && defer.keepsBulkOpen());
       long upTo = open ? Gap.OPEN : index;
       long after =
-          series.isProgress()
-              ? Math.min(
-                  defer.position(),
-                  new Deferrals(all, sequels, index).backlogDoneTo().orElse(Long.MAX_VALUE))
-              : defer.position();
+          series.isProgress() ? Math.min(defer.position(), loggedTo(all)) : defer.position();
       cover(all, new Gap(index, series, after, upTo, repeatedTo, List.of(), false));
     }
     return Stream.concat(withFewFinished(all, defer.appliedTo()).stream(), histories.stream())

@@ -19,8 +19,8 @@ public record PriorityClass(List<PathPattern> priorities, int rank, TimeRange ti
   public static final PriorityClass ALL = bulk(List.of());
 
   /**
-   * The series in which collectors say how far their other series are complete. It is a partition
-   * of its own, and its gap takes these series from the other gaps.
+   * The series {@code @sequence}, for which version 0.6.0 opened a gap of their own. Such a gap is
+   * still replayed and sent.
    */
   public static final PriorityClass PROGRESS = new PriorityClass(List.of(), -1, TimeRange.ALL);
 

@@ -69,6 +69,7 @@ final class EntryBodyReader {
   static final int ADMIT_SERIES = 97;
   static final int DISCARD_DELETED = 98;
   static final int SETTLE_SOURCE = 101;
+  static final int REPORT_HORIZON = 102;
 
   private EntryBodyReader() {}
 
@@ -170,6 +171,8 @@ final class EntryBodyReader {
             SyncBytes.readSource(sync), in.getLong(), EntryFields.readRange(in));
       case SETTLE_SOURCE:
         return new LogEntry.SettleSource(SyncBytes.readSource(sync), in.getLong());
+      case REPORT_HORIZON:
+        return HorizonFields.readReport(sync);
       case SET_BASELINE:
         return new LogEntry.SetBaseline(in.getLong(), BaselineFields.read(in));
       case SET_DELIVERY:

@@ -2,8 +2,10 @@ package io.sluice.storage.region.entry;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.AppliedPosition;
+import io.sluice.common.sync.Completeness;
 import io.sluice.common.sync.Overlap;
 import io.sluice.common.sync.PropertyPosition;
+import io.sluice.common.sync.RegionCompleteness;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.Source;
@@ -23,15 +25,19 @@ import io.sluice.storage.region.FreeablePoints;
 import io.sluice.storage.region.Removals;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SelectionStep;
+import io.sluice.storage.region.SourceHorizon;
 import io.sluice.storage.region.SourceProgress;
 import io.sluice.storage.region.TypeChange;
 import io.sluice.storage.region.UnsentDrop;
 import io.sluice.storage.region.defer.Deferral;
 import java.nio.ByteBuffer;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.apache.tsfile.file.metadata.enums.CompressionType;
@@ -228,6 +234,31 @@ public sealed interface LogEntry {
    * @param settledTo in the sender's log; Long.MAX_VALUE if the sender does not settle its rows
    */
   record SettleSource(Source source, long settledTo) implements LogEntry {}
+
+  /**
+   * Records how far some regions of a sender's database are complete.
+   *
+   * @param slots the number of its regions
+   * @param reported by the place of the region
+   */
+  record ReportHorizon(
+      UUID cluster, String database, int slots, Map<Integer, SourceHorizon.Slot> reported)
+      implements LogEntry {
+    /** Returns the entry for a report on regions of one database. */
+    public static ReportHorizon of(UUID cluster, Completeness report) {
+      RegionCompleteness any = report.regions().get(0);
+      PathPattern everySeries = PathPattern.parse(any.database() + ".**");
+      List<PathPattern> selection =
+          report.selection().stream().filter(everySeries::overlaps).toList();
+      Map<Integer, SourceHorizon.Slot> reported = new HashMap<>();
+      for (RegionCompleteness one : report.regions()) {
+        reported.put(
+            one.slot(),
+            new SourceHorizon.Slot(report.writtenUntilMs(one), one.limits(), selection));
+      }
+      return new ReportHorizon(cluster, any.database(), any.slots(), reported);
+    }
+  }
 
   /** Closes the memtable: a logical boundary, the same on every replica. */
   record Seal() implements LogEntry {}

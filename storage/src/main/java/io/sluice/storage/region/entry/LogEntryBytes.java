@@ -246,6 +246,8 @@ public final class LogEntryBytes {
       return EntryBodyReader.TRACK_SOURCE;
     } else if (entry instanceof LogEntry.SettleSource) {
       return EntryBodyReader.SETTLE_SOURCE;
+    } else if (entry instanceof LogEntry.ReportHorizon) {
+      return EntryBodyReader.REPORT_HORIZON;
     } else if (entry instanceof LogEntry.RecordRemovals) {
       return EntryBodyReader.RECORD_REMOVALS;
     } else if (entry instanceof LogEntry.ChangeDeferrals) {
@@ -389,6 +391,8 @@ public final class LogEntryBytes {
     } else if (entry instanceof LogEntry.SettleSource settle) {
       SyncBytes.write(out, settle.source());
       out.writeLong(settle.settledTo());
+    } else if (entry instanceof LogEntry.ReportHorizon report) {
+      HorizonFields.write(out, report);
     } else if (entry instanceof LogEntry.ChangeDeferrals defer) {
       out.writeLong(defer.pipeNumber());
       DeferralFields.write(out, defer.change());

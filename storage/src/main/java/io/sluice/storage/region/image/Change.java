@@ -16,6 +16,7 @@ import io.sluice.storage.region.Removals;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.SelectionStep;
+import io.sluice.storage.region.SourceHorizon;
 import io.sluice.storage.region.SourceProgress;
 import io.sluice.storage.region.TypeChange;
 import io.sluice.storage.region.UnsentDrop;
@@ -73,6 +74,8 @@ public sealed interface Change {
   record SourceHistorySet(Source source, SourceHistory history) implements Change {}
 
   record SourceProgressSet(SourceProgress progress) implements Change {}
+
+  record HorizonSet(SourceHorizon horizon) implements Change {}
 
   record DeferralsSet(long pipeNumber, Deferrals deferrals) implements Change {}
 

@@ -95,6 +95,8 @@ public final class EntryRules {
       return Decision.bookkeeping(index, List.of(SourceTracking.track(image, index, track)));
     } else if (entry instanceof LogEntry.SettleSource settle) {
       return Decision.bookkeeping(index, SourceTracking.settle(image, index, settle));
+    } else if (entry instanceof LogEntry.ReportHorizon report) {
+      return Decision.bookkeeping(index, image.horizons().decide(index, report));
     } else if (entry instanceof NewLeader leader) {
       return beginEpoch(image, index, leader);
     } else if (entry instanceof WriteCheckpoint write) {

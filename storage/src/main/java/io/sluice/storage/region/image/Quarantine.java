@@ -80,6 +80,12 @@ public final class Quarantine {
     return indexes;
   }
 
+  /** Returns the log index of a pipe's last backfill, rejoin or resend, or 0. */
+  public long lastStepIndex(long pipeNumber) {
+    NavigableSet<Long> indexes = stepIndexes(pipeNumber);
+    return indexes.isEmpty() ? 0 : indexes.last();
+  }
+
   /**
    * Returns the indexes up to which a pipe without SyncDelOp applies deletions to some points: its
    * changes of the selection, and the releases that have given up deleted points.

@@ -49,6 +49,7 @@ import java.util.function.Consumer;
  * @param typeChanges those of the existing series, by log index
  * @param appliedPositions last applied changeset by source
  * @param sourceProgress what each tracked source has delivered
+ * @param horizons how far the senders are complete
  * @param quarantine series that pipes have quarantined, and rows that they send again
  * @param baselines by pipe number
  * @param deliveries by pipe number
@@ -78,6 +79,7 @@ public record RegionImage(
     Map<Source, SourceCheckpoint> checkpoints,
     Map<Source, SourceHistory> sourceHistories,
     PersistentMap<Source, SourceProgress> sourceProgress,
+    SourceHorizons horizons,
     EpochHistory epochs,
     Quarantine quarantine,
     Map<Long, Baseline> baselines,
@@ -121,6 +123,7 @@ public record RegionImage(
           Map.of(),
           Map.of(),
           PersistentMap.empty(),
+          SourceHorizons.NONE,
           EpochHistory.EMPTY,
           Quarantine.EMPTY,
           Map.of(),
@@ -195,6 +198,8 @@ public record RegionImage(
       return with(
           copy ->
               copy.sourceProgress = sourceProgress.with(set.progress().source(), set.progress()));
+    } else if (change instanceof Change.HorizonSet set) {
+      return with(copy -> copy.horizons = horizons.with(set.horizon()));
     } else if (change instanceof Change.LeaderBegan leader) {
       return withEpochHistory(epochs.with(leader.firstIndex(), leader.number()));
     } else if (change instanceof Change.SeriesQuarantined held) {
@@ -525,6 +530,7 @@ public record RegionImage(
     private Map<Source, SourceCheckpoint> checkpoints;
     private Map<Source, SourceHistory> sourceHistories;
     PersistentMap<Source, SourceProgress> sourceProgress;
+    private SourceHorizons horizons;
     private EpochHistory epochs;
     private Quarantine quarantine;
     private Map<Long, Baseline> baselines;
@@ -553,6 +559,7 @@ public record RegionImage(
       checkpoints = image.checkpoints;
       sourceHistories = image.sourceHistories;
       sourceProgress = image.sourceProgress;
+      horizons = image.horizons;
       epochs = image.epochs;
       quarantine = image.quarantine;
       baselines = image.baselines;
@@ -583,6 +590,7 @@ public record RegionImage(
           checkpoints,
           sourceHistories,
           sourceProgress,
+          horizons,
           epochs,
           quarantine,
           baselines,

@@ -62,6 +62,7 @@ final class ManifestBase {
         .sourceProgress()
         .values()
         .forEach(progress -> changes.add(new Change.SourceProgressSet(progress)));
+    image.horizons().all().forEach(horizon -> changes.add(new Change.HorizonSet(horizon)));
     for (EpochHistory.Span span : image.epochs().spans()) {
       changes.add(new Change.LeaderBegan(span.firstIndex(), span.number()));
     }

@@ -20,6 +20,7 @@ import io.sluice.storage.region.entry.DeferralFields;
 import io.sluice.storage.region.entry.DeletionFields;
 import io.sluice.storage.region.entry.DeliveryFields;
 import io.sluice.storage.region.entry.EntryFields;
+import io.sluice.storage.region.entry.HorizonFields;
 import io.sluice.storage.region.entry.PropertyFields;
 import io.sluice.storage.region.entry.RemovalsFields;
 import io.sluice.storage.region.entry.ResendFields;
@@ -75,6 +76,7 @@ final class ManifestRecords {
   private static final int REMOVALS_RECORDED = 94;
   private static final int SERIES_HELD_WITH_DISCARDS = 98;
   private static final int SETTLED_PROGRESS_SET = 101;
+  private static final int HORIZON_SET = 102;
 
   private ManifestRecords() {}
 
@@ -140,6 +142,9 @@ final class ManifestRecords {
       boolean settles = !set.progress().settlement().equals(Settlement.NONE);
       out.writeByte(settles ? SETTLED_PROGRESS_SET : SOURCE_PROGRESS_SET);
       SourceProgressFields.write(out, set.progress(), settles);
+    } else if (change instanceof Change.HorizonSet set) {
+      out.writeByte(HORIZON_SET);
+      HorizonFields.write(out, set.horizon());
     } else if (change instanceof Change.DeferralsSet set) {
       boolean history = set.deferrals().gaps().stream().anyMatch(Gap::history);
       out.writeByte(history ? DEFERRALS_WITH_HISTORY_SET : DEFERRALS_SET);
@@ -254,6 +259,8 @@ final class ManifestRecords {
       case SETTLED_PROGRESS_SET:
         return new Change.SourceProgressSet(
             SourceProgressFields.read(in, sync, kind == SETTLED_PROGRESS_SET));
+      case HORIZON_SET:
+        return new Change.HorizonSet(HorizonFields.read(sync));
       case DEVICE_WRITTEN:
         String writtenDevice = EntryFields.readText(in);
         return new Change.DeviceWritten(writtenDevice, SyncBytes.readUuid(sync));

@@ -214,6 +214,18 @@ public final class MemTable {
     return result;
   }
 
+  /** Returns the earliest timestamp of the entries in a range, or Long.MAX_VALUE. */
+  public long earliest(long afterIndex, long upToIndex) {
+    long earliest = Long.MAX_VALUE;
+    for (RowBlock block : journal.blocks(afterIndex, upToIndex)) {
+      int end = block.rowsUpTo(upToIndex);
+      for (int row = block.rowsUpTo(afterIndex); row < end; row++) {
+        earliest = Math.min(earliest, block.time(row));
+      }
+    }
+    return earliest;
+  }
+
   /**
    * Returns the first index at which the entries after {@code afterIndex} hold at least {@code
    * points} points, a positive number, or {@code upToIndex} if that is lower.

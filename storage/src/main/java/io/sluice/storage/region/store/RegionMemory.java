@@ -333,6 +333,10 @@ final class RegionMemory {
       state = new Replaced(Change.CheckpointSet.class, removed.source());
     } else if (change instanceof Change.SourceProgressSet set) {
       state = new Replaced(Change.SourceProgressSet.class, set.progress().source());
+    } else if (change instanceof Change.HorizonSet set) {
+      state =
+          new Replaced(
+              Change.HorizonSet.class, List.of(set.horizon().cluster(), set.horizon().database()));
     } else if (change instanceof Change.DeferralsSet set) {
       state = new Replaced(Change.DeferralsSet.class, set.pipeNumber());
     } else if (change instanceof Change.PipeForgotten forgotten) {

@@ -75,6 +75,11 @@ final class StoreView implements RegionView {
     }
 
     @Override
+    public long earliestAfter(long index) {
+      return table.earliest(index, appliedIndex);
+    }
+
+    @Override
     public List<SeriesPoints> writtenAfter(long index) {
       return table.points(index, appliedIndex);
     }

@@ -67,6 +67,11 @@ record Thinning(RegionImage image, long keptToMs) {
     }
 
     @Override
+    public long earliestAfter(long index) {
+      return table.earliest(index, end);
+    }
+
+    @Override
     public PointBatch points(SeriesKey key) {
       Optional<SeriesInfo> thinned = withDeadband(by.image, key);
       return thinned.isPresent()

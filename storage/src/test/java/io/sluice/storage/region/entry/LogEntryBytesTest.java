@@ -19,6 +19,7 @@ import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.common.sync.SourceHistory;
 import io.sluice.common.sync.StoredSeries;
+import io.sluice.common.sync.TimeLimits;
 import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.PropertyUpdate;
@@ -39,6 +40,7 @@ import io.sluice.storage.region.PassedRange;
 import io.sluice.storage.region.Removals;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SelectionStep;
+import io.sluice.storage.region.SourceHorizon;
 import io.sluice.storage.region.TypeChange;
 import io.sluice.storage.region.UnsentDrop;
 import io.sluice.storage.region.Writes;
@@ -73,6 +75,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.LongStream;
@@ -496,6 +499,16 @@ class LogEntryBytesTest {
             List.of(PathPattern.parse("root.v.**")), samples().get("InsertRows")),
         new LogEntry.TrackSource(SOURCE, 1, times),
         new LogEntry.SettleSource(SOURCE, 7),
+        new LogEntry.ReportHorizon(
+            SOURCE.clusterId(),
+            "root.v",
+            2,
+            Map.of(
+                1,
+                new SourceHorizon.Slot(
+                    5,
+                    new TimeLimits(6, new TreeMap<>(Map.of("root.v.d0", 4L))),
+                    List.of(PathPattern.parse("root.v.**"))))),
         new LogEntry.WriteSourceHistory(SOURCE, SourceHistory.NONE.withIndexes(2, 1), 3),
         new LogEntry.SetBaseline(1, new Baseline(4, 2, 3, 5, true)),
         new LogEntry.SetDelivery(1, new Delivery(SOURCE.clusterId(), 2)),

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.FormatPage;
 import io.sluice.common.feature.FeatureLevels;
+import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceHistory;
+import io.sluice.common.sync.TimeLimits;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesProperties;
@@ -23,6 +25,7 @@ import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.SelectionStep;
 import io.sluice.storage.region.Settlement;
+import io.sluice.storage.region.SourceHorizon;
 import io.sluice.storage.region.SourceProgress;
 import io.sluice.storage.region.TypeChange;
 import io.sluice.storage.region.UnsentDrop;
@@ -41,6 +44,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.apache.tsfile.enums.TSDataType;
 import org.junit.jupiter.api.Test;
@@ -77,6 +81,16 @@ class ManifestRecordsTest {
         new Change.SourceProgressSet(new SourceProgress(SOURCE, 1, 2, 3, 4, Settlement.NONE)),
         new Change.SourceProgressSet(
             new SourceProgress(SOURCE, 1, 2, 3, 4, new Settlement(5, 6, 7, 8))),
+        new Change.HorizonSet(
+            new SourceHorizon(
+                SOURCE.clusterId(),
+                "root.v",
+                List.of(
+                    new SourceHorizon.Slot(
+                        5,
+                        new TimeLimits(6, new TreeMap<>(Map.of("root.v.d0", 4L))),
+                        List.of(PathPattern.parse("root.v.**")))),
+                List.of(new SourceHorizon.Advance(3, TIMES)))),
         new Change.DeferralsSet(1, new Deferrals(List.of(), List.of(), 2)),
         new Change.LeaderBegan(1, 2),
         new Change.SeriesQuarantined(1, List.of(new QuarantinedSeries(KEY, 2, 3, 4, "type"))),

@@ -4,23 +4,38 @@ import io.netty.channel.Channel;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.BackupRounds;
+import io.sluice.common.sync.Completeness;
+import io.sluice.common.sync.frame.CompletenessFrames;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.frame.Refusal;
+import io.sluice.common.time.WallClock;
+import io.sluice.sync.receiver.port.TargetUnavailableException;
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Answers the heartbeats on one connection. Runs on the channel's event loop, so that workers that
  * are busy with files cannot make a sender look silent.
  */
 final class HeartbeatResponder {
+  private static final Logger LOG = LoggerFactory.getLogger("sync.receiver");
+
   private final SessionHost host;
   private final Channel channel;
   private final Replies replies;
   private final ReceiverSession session;
   private final Frame.Introduction sender;
   private final SenderPrecision precision;
+  private final CompletenessFrames reports = new CompletenessFrames();
+
+  /** The latest report that is not being stored yet; null for none. */
+  private final AtomicReference<Completeness> unstored = new AtomicReference<>();
+
   private boolean holdsSlot;
 
   /** The addresses that the sender has been told on this connection. */
@@ -44,9 +59,22 @@ final class HeartbeatResponder {
     this.sender = sender;
   }
 
+  /** Takes a report, which holds from the next heartbeat on. */
+  void take(Frame.DeliveryReport report) {
+    reports.take(report);
+  }
+
   /** Answers one heartbeat, and returns whether the connection stays open for the next one. */
-  boolean answer() {
+  boolean answer(Frame.Heartbeat heartbeat) {
     Frame.Refused refused = refusal();
+    if (refused == null && heartbeat.clockMs().isPresent()) {
+      try {
+        storeLater(
+            reports.decode(heartbeat.clockMs().getAsLong()).receivedAt(WallClock.SYSTEM.nowMs()));
+      } catch (IOException e) {
+        refused = new Frame.Refused(Refusal.PROTOCOL, "invalid DELIVERY_REPORT: " + e);
+      }
+    }
     if (refused != null) {
       replies.sendAndClose(refused);
       return false;
@@ -79,6 +107,20 @@ final class HeartbeatResponder {
       replies.sendAndClose(ack);
     }
     return holdsSlot;
+  }
+
+  private void storeLater(Completeness report) {
+    if (!report.regions().isEmpty() && unstored.getAndSet(report) == null) {
+      session.later(this::store);
+    }
+  }
+
+  private void store() {
+    try {
+      session.completeness(sender.clusterId(), sender.pipeNumber()).store(unstored.getAndSet(null));
+    } catch (TargetUnavailableException e) {
+      LOG.debug("The next heartbeat of {} repeats its report", sender.clusterName(), e);
+    }
   }
 
   private Frame.Refused refusal() {

@@ -182,6 +182,8 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
         bytes = DigestHandler.QUESTION_BYTES;
       } else if (frame instanceof Frame.Properties properties) {
         bytes += properties.content().remaining();
+      } else if (frame instanceof Frame.DeliveryReport report) {
+        bytes += report.regions().remaining() + report.progress().remaining();
       } else if (frame instanceof Frame.RowPart part) {
         bytes += part.content().remaining();
       } else if (frame instanceof Frame.RowRange range) {
@@ -217,10 +219,14 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
             || (frame instanceof Frame.Devices && version >= Opening.VERSION_7))) {
       // ContactRecorder reports it with the next accepted heartbeat.
       return;
-    } else if (heartbeats == null || !(frame instanceof Frame.Heartbeat)) {
+    } else if (heartbeats != null
+        && frame instanceof Frame.DeliveryReport report
+        && version >= Opening.VERSION_8) {
+      heartbeats.take(report);
+    } else if (heartbeats == null || !(frame instanceof Frame.Heartbeat heartbeat)) {
       refuse(Refusal.PROTOCOL, frame.getClass().getSimpleName() + " is not expected");
       leaving = true;
-    } else if (heartbeats.answer()) {
+    } else if (heartbeats.answer(heartbeat)) {
       // The link may be metered, so nothing is sent between two heartbeats.
       shaken = true;
       ticks.cancel(false);

@@ -6,9 +6,11 @@ import io.sluice.common.sync.PipeId;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
+import io.sluice.common.sync.frame.CompletenessFrames;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.frame.Refusal;
+import io.sluice.common.time.WallClock;
 import io.sluice.sync.receiver.core.SessionCore;
 import io.sluice.sync.receiver.core.SessionEffect;
 import io.sluice.sync.receiver.core.SessionEvent;
@@ -75,6 +77,7 @@ public final class ReceiverSession {
   /** What a session has that feeds from a source. */
   private record Feeding(
       Source source,
+      long pipeNumber,
       String database,
       SessionPositions positions,
       SessionCheckpoint checkpoint,
@@ -160,6 +163,8 @@ public final class ReceiverSession {
       feeding.room().answer().ifPresent(replies::send);
     } else if (frame instanceof Frame.Settled settled && feeding != null) {
       feeding.settlement().receive(settled);
+    } else if (frame instanceof Frame.DeliveryReport report && feeding != null) {
+      storeCompleteness(report);
     } else if (frame instanceof Frame.RowsOffered) {
       rowsOffered = true;
     } else if (rows != null) {
@@ -169,6 +174,27 @@ public final class ReceiverSession {
     } else {
       happened(new SessionEvent.Received(frame));
     }
+  }
+
+  /** A failure ends the session, because the next changeset must not precede the report. */
+  private void storeCompleteness(Frame.DeliveryReport frame) throws TargetUnavailableException {
+    var frames = new CompletenessFrames();
+    frames.take(frame);
+    try {
+      completeness(feeding.source().clusterId(), feeding.pipeNumber())
+          .store(frames.decode(frame.clockMs()).receivedAt(WallClock.SYSTEM.nowMs()));
+    } catch (IOException e) {
+      say(new Frame.Refused(Refusal.PROTOCOL, "invalid DELIVERY_REPORT: " + e));
+    }
+  }
+
+  CompletenessHandler completeness(UUID cluster, long pipeNumber) {
+    return new CompletenessHandler(host, identity, cluster, pipeNumber);
+  }
+
+  /** Runs a task after those that the session has so far. Any thread. */
+  void later(Runnable task) {
+    lane.execute(task);
   }
 
   /**
@@ -405,6 +431,7 @@ public final class ReceiverSession {
     feeding =
         new Feeding(
             checkpoint.source(),
+            checkpoint.pipeNumber(),
             checkpoint.pipe().database(),
             positions,
             new SessionCheckpoint(host, opened.home(), checkpoint, positions, senderAddress),

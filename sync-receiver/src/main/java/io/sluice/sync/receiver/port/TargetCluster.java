@@ -2,6 +2,7 @@ package io.sluice.sync.receiver.port;
 
 import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.BackupRounds;
+import io.sluice.common.sync.Completeness;
 import io.sluice.common.sync.Source;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeScale;
@@ -88,6 +89,13 @@ public interface TargetCluster {
   default boolean mayHaveMissedBackup() {
     return false;
   }
+
+  /**
+   * Stores in every region of a database how far one of a sender's databases is complete. The
+   * default suits a cluster that answers no queries.
+   */
+  default void storeHorizon(String database, UUID sender, Completeness report)
+      throws TargetUnavailableException {}
 
   /** Where the tags, attributes and aliases of a source go. */
   TargetProperties properties(Source source, String database);

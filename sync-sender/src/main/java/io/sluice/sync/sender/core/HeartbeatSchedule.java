@@ -1,6 +1,7 @@
 package io.sluice.sync.sender.core;
 
 import io.sluice.common.sync.HeartbeatInterval;
+import io.sluice.common.sync.RegionCompleteness;
 import io.sluice.common.time.RetryDelay;
 
 /**
@@ -22,6 +23,19 @@ public final class HeartbeatSchedule {
   /** Limits the traffic of a pipe whose condition keeps changing. */
   static final long SPACING_MS_MIN = 2_000;
 
+  /** A report that is this much later than a delivery covers the delivered rows. */
+  static final long COVERED_AFTER_MS = RegionCompleteness.LAG_MS_MIN + 100;
+
+  private static final long NEVER = Long.MIN_VALUE / 2;
+
+  /** The deliveries that no heartbeat has covered yet. */
+  private long firstDeliveryMs = NEVER;
+
+  private long lastDeliveryMs = NEVER;
+
+  /** Doubles while rows keep flowing, so that a steady stream costs no further heartbeats. */
+  private long deliverySpacingMs = SPACING_MS_MIN;
+
   private boolean underWay;
   private long begunAtMs;
   private long deadlineMs;
@@ -40,12 +54,27 @@ public final class HeartbeatSchedule {
    * @param changed whether the receiver should learn something before the interval is over
    */
   public boolean due(boolean changed, long nowMs) {
-    boolean early = changed && failures == 0 && nowMs - begunAtMs >= SPACING_MS_MIN;
-    return !underWay && (early || nowMs >= dueAtMs);
+    boolean delivered =
+        firstDeliveryMs != NEVER
+            && nowMs - firstDeliveryMs >= COVERED_AFTER_MS
+            && nowMs - begunAtMs >= deliverySpacingMs;
+    boolean early = delivered || (changed && nowMs - begunAtMs >= SPACING_MS_MIN);
+    return !underWay && ((early && failures == 0) || nowMs >= dueAtMs);
+  }
+
+  /** Records that rows have arrived, which the receiver does not know to be complete yet. */
+  public void delivered(long nowMs) {
+    firstDeliveryMs = firstDeliveryMs == NEVER ? nowMs : firstDeliveryMs;
+    lastDeliveryMs = nowMs;
   }
 
   /** Records that a heartbeat has begun, on an open connection or with a new one. */
   public void begin(long nowMs) {
+    deliverySpacingMs =
+        firstDeliveryMs == NEVER || failures > 0
+            ? SPACING_MS_MIN
+            : Math.min(2 * deliverySpacingMs, HeartbeatInterval.SECONDS_MAX * 1_000L);
+    firstDeliveryMs = nowMs - lastDeliveryMs < COVERED_AFTER_MS ? lastDeliveryMs : NEVER;
     underWay = true;
     begunAtMs = nowMs;
     deadlineMs = nowMs + ANSWER_MS_MAX;

@@ -42,6 +42,7 @@ public final class CurrentTerms {
   private final Optional<UUID> receiverCluster;
   private final Map<UUID, HandshakeRecovery> recoveries = new ConcurrentHashMap<>();
   private final AtomicLong acceptedSessions = new AtomicLong();
+  private final AtomicLong advances = new AtomicLong();
   private volatile Optional<OwnProcess> process = Optional.empty();
   private volatile TimePrecision precision = TimePrecision.MILLISECOND;
   private volatile SinkTerms terms;
@@ -171,6 +172,15 @@ public final class CurrentTerms {
   /** Returns how many handshakes of the pipe's feeds have succeeded. */
   long acceptedSessions() {
     return acceptedSessions.get();
+  }
+
+  void positionAdvanced() {
+    advances.incrementAndGet();
+  }
+
+  /** Returns how often the position of one of the pipe's feeds has advanced. */
+  long advances() {
+    return advances.get();
   }
 
   /** Forgets the regions that this node no longer leads. */

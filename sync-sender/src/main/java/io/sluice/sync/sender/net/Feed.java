@@ -1,9 +1,11 @@
 package io.sluice.sync.sender.net;
 
+import io.sluice.common.sync.RegionCompleteness;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.sync.sender.core.Health;
 import io.sluice.sync.sender.report.FeedReport;
 import io.sluice.sync.sender.report.Shipped;
+import java.util.Optional;
 
 /** Sends one region through one pipe, in the protocol of its receiver. Thread-safe. */
 public interface Feed {
@@ -31,6 +33,11 @@ public interface Feed {
 
   /** Returns the feed's state. May wait for the region. */
   FeedReport report();
+
+  /** Returns what a Sluice receiver still lacks, once that is known. May wait for the region. */
+  default Optional<RegionCompleteness> completeness() {
+    return Optional.empty();
+  }
 
   /** Sets a problem that the host has found by comparing the data with a Sluice receiver. */
   default void finding(Health found) {}

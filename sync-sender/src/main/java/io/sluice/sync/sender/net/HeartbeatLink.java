@@ -6,7 +6,9 @@ import io.sluice.common.device.DeviceReporter;
 import io.sluice.common.device.KnownDevices;
 import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.sync.BackupRounds;
+import io.sluice.common.sync.Completeness;
 import io.sluice.common.sync.PipeCondition;
+import io.sluice.common.sync.frame.CompletenessFrames;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.frame.Refusal;
@@ -27,10 +29,11 @@ import io.sluice.sync.sender.report.Reception;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,8 +63,8 @@ public final class HeartbeatLink {
     /** Handles the receiver's answer to a heartbeat. */
     void answered(BackupRounds backups);
 
-    /** Measures the condition, and passes it to {@code result} on any thread. */
-    void measure(Consumer<Measurement> result);
+    /** Measures the condition and the completeness, and passes them on in any thread. */
+    void measure(BiConsumer<Measurement, Completeness> result);
 
     /** Handles the news that another sender has written one of the pipe's devices. */
     void overwritten(Frame.Shared shared);
@@ -117,6 +120,11 @@ public final class HeartbeatLink {
 
   private final ProblemFrames problemFrames = new ProblemFrames();
   private final AnswerFrames answerFrames = new AnswerFrames();
+
+  private CompletenessFrames completenessFrames = new CompletenessFrames();
+
+  /** The last value of {@link CurrentTerms#advances}. */
+  private long advances;
 
   /** The result of {@link Pipe#status} when the latest heartbeat was sent. */
   private Optional<SenderStatus> sentStatus = Optional.empty();
@@ -185,6 +193,10 @@ public final class HeartbeatLink {
       return;
     }
     scheduleTick();
+    if (version >= Opening.VERSION_8 && advances != terms.advances()) {
+      advances = terms.advances();
+      schedule.delivered(nowMs);
+    }
     if (schedule.overdue(nowMs - terms.roundTrip().allowanceMs())) {
       failed("the receiver did not answer in time");
     } else if ((schedule.due(hasNews(), nowMs) && hasTurn(nowMs)) || mayBeAcceptedAgain()) {
@@ -215,10 +227,12 @@ public final class HeartbeatLink {
   }
 
   /**
-   * Feeds retry more often than heartbeats, so they are the first to notice the end of a refusal.
+   * Feeds retry more often than heartbeats, so they are the first to notice the end of a refusal or
+   * an outage.
    */
   private boolean mayBeAcceptedAgain() {
-    return !health.equals(Health.NORMAL)
+    return (!health.equals(Health.NORMAL)
+            || (version >= Opening.VERSION_8 && schedule.failures() > 0))
         && !schedule.underWay()
         && terms.acceptedSessions() != sessionsBefore;
   }
@@ -264,10 +278,10 @@ public final class HeartbeatLink {
     FeedConnection current = connection;
     sentState = pipe.state();
     sentProblems = pipe.problems();
-    pipe.measure(condition -> on(current, () -> send(condition)));
+    pipe.measure((condition, complete) -> on(current, () -> send(condition, complete)));
   }
 
-  private void send(Measurement measured) {
+  private void send(Measurement measured, Completeness complete) {
     // The first heartbeat can precede the handshakes of the feeds. Then it is repeated soon.
     provisional = first && measured.backlog().isEmpty();
     first = false;
@@ -291,7 +305,12 @@ public final class HeartbeatLink {
               new Frame.Problems(terms.epochMs(), pipe.summarySeconds(), measured.findings()),
               clock.nowMs())
           .ifPresent(connection::send);
-      connection.send(new Frame.Heartbeat(measured.condition()));
+      OptionalLong clockMs = OptionalLong.empty();
+      if (version >= Opening.VERSION_8) {
+        completenessFrames.encode(complete).ifPresent(connection::prefix);
+        clockMs = OptionalLong.of(complete.clockMs());
+      }
+      connection.send(new Frame.Heartbeat(measured.condition(), clockMs));
     } else {
       PipeCondition condition = measured.described();
       connection.send(
@@ -418,6 +437,7 @@ public final class HeartbeatLink {
     used = false;
     backups = BackupRounds.NONE;
     retentionTag = 0;
+    completenessFrames = new CompletenessFrames();
     problemFrames.forget();
     answerFrames.disconnected();
     receiver = null;

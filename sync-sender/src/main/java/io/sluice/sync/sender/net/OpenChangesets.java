@@ -105,7 +105,8 @@ final class OpenChangesets {
       Optional<RowStream> rows,
       SessionNotes session,
       Allowance allowance,
-      int version) {
+      int version,
+      Consumer<Optional<ReadyRange>> whenPlanned) {
     long token = wanted.token();
     try {
       // Read before asking for a range: what is sealed meanwhile brings an Advanced of its own.
@@ -122,6 +123,7 @@ final class OpenChangesets {
       boolean allowed =
           allowance != Allowance.PRIORITY_ONLY || region.owesPriorities(wanted.index(), request);
       Optional<ReadyRange> next = allowed ? open(wanted, request, rows) : Optional.empty();
+      whenPlanned.accept(next);
       post.accept(new FeedEvent.Owes(token, region.sliceUrgency(pipe.number(), pace)));
       session.opened(next, terms.now().linger(), clock.nowMs());
       if (next.isEmpty()) {

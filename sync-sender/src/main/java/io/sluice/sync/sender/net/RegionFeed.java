@@ -4,6 +4,7 @@ import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.EpochHistory;
+import io.sluice.common.sync.RegionCompleteness;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Opening;
@@ -19,6 +20,7 @@ import io.sluice.sync.sender.core.Health;
 import io.sluice.sync.sender.core.link.Allowance;
 import io.sluice.sync.sender.port.Backlog;
 import io.sluice.sync.sender.port.QuarantineSize;
+import io.sluice.sync.sender.port.ReadyRange;
 import io.sluice.sync.sender.port.SourceRegion;
 import io.sluice.sync.sender.report.FeedReport;
 import io.sluice.sync.sender.report.Shipped;
@@ -32,6 +34,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -67,6 +70,7 @@ public final class RegionFeed implements Feed {
   private final AdvanceSignal advances;
   private final FeedRestriction restriction;
   private final FeedLag lag;
+  private final FeedCompleteness completeness;
 
   /** See {@link SourceRegion#liveTo}. */
   private volatile long streamedTo;
@@ -145,6 +149,7 @@ public final class RegionFeed implements Feed {
     this.core =
         new FeedCore(options, region.id(), sink, pipe.scope().syncProperties(), terms.scheduler());
     this.lag = new FeedLag(pipe, region, terms.writeTimes(region.id()), clock, terms::epochMs);
+    this.completeness = new FeedCompleteness(pipe, region, terms, lag, clock);
     this.properties = new PropertyReader(pipe, region, terms, loop, clock, this::post);
     this.changesets = new OpenChangesets(pipe, region, terms, loop, clock, this::step, this::post);
     this.restriction = new FeedRestriction(terms);
@@ -385,6 +390,11 @@ public final class RegionFeed implements Feed {
         gapless ? OptionalLong.empty() : OptionalLong.of(lag.writtenAfter(liveTo, backlog)));
   }
 
+  @Override
+  public Optional<RegionCompleteness> completeness() {
+    return completeness.of(state, checkpointedTo);
+  }
+
   private void step(FeedEvent event) {
     if (closed) {
       if (event instanceof FeedEvent.Opened opened) {
@@ -400,6 +410,9 @@ public final class RegionFeed implements Feed {
             clock.nowMs())
         .ifPresent(change -> core.step(change, clock.nowMs()).forEach(this::carryOut));
     streamedTo = Math.max(streamedTo, notes.streamedTo(core.position()));
+    if (core.position() > state.position()) {
+      terms.positionAdvanced();
+    }
     state = core.state();
     if (state.connected()) {
       inheritedPosition = 0;
@@ -470,7 +483,25 @@ public final class RegionFeed implements Feed {
     SessionNotes session = notes;
     Allowance allowance = restriction.allowance();
     int version = connection.version();
-    onOpener(() -> changesets.openNext(open, receivedBy, stream, session, allowance, version));
+    FeedConnection from = connection;
+    FeedState now = core.state();
+    long checkpoint = checkpointedTo;
+    Consumer<Optional<ReadyRange>> announce =
+        next -> {
+          if (version >= Opening.VERSION_8) {
+            completeness
+                .announce(session, receivedBy, now, checkpoint, next.isPresent())
+                .ifPresent(frame -> onLoop(() -> sendOn(from, frame)));
+          }
+        };
+    onOpener(
+        () -> changesets.openNext(open, receivedBy, stream, session, allowance, version, announce));
+  }
+
+  private void sendOn(FeedConnection from, Frame.FromSender frame) {
+    if (from == connection) {
+      from.send(frame);
+    }
   }
 
   private FeedEvent answerTo(UUID clusterId) {

@@ -5,6 +5,7 @@ import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.PipeId;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.PropertyPosition;
+import io.sluice.common.sync.RegionCompleteness;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.SeriesRoom;
 import io.sluice.common.sync.frame.Frame;
@@ -245,5 +246,18 @@ public interface SourceRegion {
   /** Returns the first timestamp of the points that follow a log index, in epoch milliseconds. */
   default OptionalLong firstTimestampAfter(long index) {
     return OptionalLong.empty();
+  }
+
+  /** Returns what a receiver still lacks, unless the region cannot tell. May block. */
+  default Optional<RegionCompleteness> completeness(FeedPosition feed) {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns a number that changes when a pipe begins to owe points from before its position. Does
+   * not block.
+   */
+  default long lastHistoryStep(long pipeNumber) {
+    return 0;
   }
 }

@@ -1,5 +1,6 @@
 package io.sluice.sync.sender.port;
 
+import io.sluice.common.sync.RegionCompleteness;
 import io.sluice.common.time.TimePrecision;
 import java.util.List;
 import java.util.UUID;
@@ -16,6 +17,14 @@ public interface SourceRegions {
 
   /** Those led here now; they come and go while pipes run. */
   List<SourceRegion> led();
+
+  /**
+   * Returns the regions that are led here and have never been written. They have no feed, but a
+   * receiver must know that nothing of them is missing. May block.
+   */
+  default List<RegionCompleteness> unused(long pipeNumber) {
+    return List.of();
+  }
 
   /** Adds a listener for as long as this object lives. */
   void listen(Listener listener);

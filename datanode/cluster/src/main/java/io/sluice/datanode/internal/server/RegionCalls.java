@@ -9,6 +9,8 @@ import io.sluice.common.rpc.CountResp;
 import io.sluice.common.rpc.DataNodeLocation;
 import io.sluice.common.rpc.DataNodeService;
 import io.sluice.common.rpc.FileChunkResp;
+import io.sluice.common.rpc.HorizonsReq;
+import io.sluice.common.rpc.HorizonsResp;
 import io.sluice.common.rpc.LoadFileRef;
 import io.sluice.common.rpc.PendingResendResp;
 import io.sluice.common.rpc.ProposeResp;
@@ -47,6 +49,7 @@ import io.sluice.datanode.request.ChangedTimesRequest;
 import io.sluice.datanode.request.CorruptFilesRequest;
 import io.sluice.datanode.request.DeletedSeriesRequest;
 import io.sluice.datanode.request.DigestRequest;
+import io.sluice.datanode.request.HorizonsRequest;
 import io.sluice.datanode.request.OlderCounts;
 import io.sluice.datanode.request.PendingResendRequest;
 import io.sluice.datanode.request.QuarantineRequest;
@@ -283,6 +286,14 @@ abstract class RegionCalls implements DataNodeService.Iface, AutoCloseable {
         "Written times",
         () -> ChangedTimesRequest.toWire(ask(request.getRegion(), ChangedTimesRequest.of(request))),
         WrittenTimesResp::new);
+  }
+
+  @Override
+  public HorizonsResp horizons(HorizonsReq request) {
+    return answer(
+        "Horizons",
+        () -> HorizonsRequest.toWire(ask(request.getRegion(), HorizonsRequest.of(request))),
+        HorizonsResp::new);
   }
 
   @Override

@@ -17,6 +17,9 @@ public interface SourceFacts {
   /** Returns the ranges of the corrections since the previous run. */
   TimeSet corrections(SeriesKey series);
 
+  /** Returns a range with the times that a sender has completed since the previous run. */
+  TimeRange completed(SeriesKey series) throws StatusException;
+
   Rows rows();
 
   /** Questions about the present rows, each of which reads a region. */

@@ -67,7 +67,41 @@ public final class StaleWindows {
                 .ranges()) {
           addCorrection(deleted, term.reaches());
         }
+        if (term.role() == Lineage.Role.HELD) {
+          for (SeriesKey series : term.series()) {
+            addCompleted(facts, series, term.reaches());
+          }
+        }
       }
+    }
+  }
+
+  /** Held values can become known without any write. */
+  private void addCompleted(SourceFacts facts, SeriesKey series, List<Reach> reaches)
+      throws StatusException {
+    WindowGrid grid = pass.grid();
+    TimeRange windows = grid.touching(facts.completed(series)).intersect(pass.windows());
+    if (grid.count(windows) <= WindowGrid.NEARBY_WINDOWS) {
+      others.add(windows);
+      return;
+    }
+    // The range can begin long before the first row.
+    List<TimeRange> starts = new ArrayList<>();
+    facts
+        .rows()
+        .windows(series, grid, windows)
+        .ranges()
+        .forEach(one -> starts.add(grid.rowsOf(one)));
+    if (facts.rows().first(series) < windows.first()) {
+      starts.add(new TimeRange(windows.first(), windows.first()));
+    }
+    for (TimeRange times : grid.bridged(new TimeSet(starts)).ranges()) {
+      others.add(grid.touching(times));
+      pass.affectedBy(times, reaches)
+          .intersect(windows)
+          .minus(TimeSet.of(grid.touching(times)))
+          .ranges()
+          .forEach(range -> addGap(range, /* reported= */ false));
     }
   }
 

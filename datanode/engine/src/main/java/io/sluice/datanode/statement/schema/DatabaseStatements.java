@@ -64,7 +64,7 @@ public final class DatabaseStatements {
       return new StatementResult.Done(
           delete(drop.patterns().stream().map(PathPattern::of).toList(), drop.force()));
     }
-    regions.refreshForRead(List.of(PathPattern.parse("root.**")));
+    regions.refreshForRead(List.of(PathPattern.ALL));
     if (statement instanceof DatabaseStatement.Show show) {
       return show(PathPattern.of(show.pattern()), show.details())
           .slice(show.rows().limit(), show.rows().offset())
@@ -300,7 +300,7 @@ public final class DatabaseStatements {
   public StatementResult flush(ClusterStatement.Flush flush) throws StatusException {
     List<String> names = flush.databases().stream().map(path -> String.join(".", path)).toList();
     if (names.isEmpty()) {
-      regions.refreshForRead(List.of(PathPattern.parse("root.**")));
+      regions.refreshForRead(List.of(PathPattern.ALL));
       names = regions.catalog().getDatabases().stream().map(DatabaseInfo::getName).toList();
     } else {
       for (String name : names) {

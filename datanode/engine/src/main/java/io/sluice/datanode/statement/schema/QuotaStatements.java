@@ -1,6 +1,7 @@
 package io.sluice.datanode.statement.schema;
 
 import io.sluice.common.feature.Feature;
+import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.SpaceQuotaInfo;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.membership.ConfigNodeClient;
@@ -43,7 +44,7 @@ public final class QuotaStatements {
   }
 
   private StatementResult show(List<String> named) throws StatusException {
-    regions.refreshIfReachable();
+    regions.refreshForRead(List.of(PathPattern.ALL));
     Map<String, SpaceQuotaInfo> quotas = SpaceQuotas.of(regions.catalog());
     ResultTable table = new ResultTable().text("Database", "QuotaType", "Limit", "Used");
     for (String database : new TreeSet<>(named.isEmpty() ? quotas.keySet() : named)) {

@@ -80,8 +80,8 @@ public final class TtlStatements {
         .toList();
   }
 
-  private StatementResult show(List<PathPattern> patterns) {
-    regions.refreshIfReachable();
+  private StatementResult show(List<PathPattern> patterns) throws StatusException {
+    regions.refreshForRead(List.of(PathPattern.ALL));
     Map<String, Long> ttls = new TreeMap<>();
     TtlRules inForce = rulesOf(regions.catalog());
     databases(patterns)

@@ -47,7 +47,7 @@ final class LeaderClaims {
   private final Cache<String, Tenure> tenures =
       Caffeine.newBuilder().executor(Runnable::run).maximumSize(TENURES_MAX).build();
 
-  /** Guarded by itself. */
+  /** Synchronize on it for access. */
   private final List<Granted> unfinished = new ArrayList<>();
 
   private static final class Tenure {

@@ -12,6 +12,7 @@ import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.BackupRounds;
+import io.sluice.common.sync.Completeness;
 import io.sluice.common.sync.KnownSeries;
 import io.sluice.common.sync.Source;
 import io.sluice.common.time.MonotonicClock;
@@ -21,6 +22,7 @@ import io.sluice.common.ttl.DatabaseTtl;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
+import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.sync.receiver.port.CorruptFiles;
 import io.sluice.sync.receiver.port.DatabaseImpossibleException;
 import io.sluice.sync.receiver.port.TargetCluster;
@@ -132,6 +134,26 @@ public final class CatalogTargets implements TargetCluster {
   @Override
   public TargetProperties properties(Source source, String database) {
     return new CatalogProperties(regions, calls, source, database);
+  }
+
+  @Override
+  public void storeHorizon(String database, UUID sender, Completeness report)
+      throws TargetUnavailableException {
+    if (!regions.features().supports(Feature.SOURCE_HORIZONS)) {
+      return;
+    }
+    LogEntry entry = LogEntry.ReportHorizon.of(sender, report);
+    TargetUnavailableException failure = null;
+    for (TargetRegion target : targets(database)) {
+      try {
+        ((RoutedTarget) target).propose(entry);
+      } catch (TargetUnavailableException e) {
+        failure = e;
+      }
+    }
+    if (failure != null) {
+      throw failure;
+    }
   }
 
   @Override

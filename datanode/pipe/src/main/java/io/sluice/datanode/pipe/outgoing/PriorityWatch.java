@@ -3,6 +3,7 @@ package io.sluice.datanode.pipe.outgoing;
 import io.sluice.common.path.PatternSet;
 import io.sluice.common.sync.BacklogOrder;
 import io.sluice.common.sync.PipeScope;
+import io.sluice.common.value.Quality;
 import io.sluice.datanode.pipe.plan.Planner;
 import io.sluice.datanode.pipe.plan.Urgency;
 import io.sluice.storage.point.SeriesInfo;
@@ -50,10 +51,11 @@ final class PriorityWatch {
       throws IOException {
     PatternSet selected = wanted.scope().selection().series();
     PriorityClass bulk = PriorityClass.bulk(wanted.pace().order().priorities());
+    // A collector writes @sequence even while its priority series rest.
     Predicate<SeriesKey> urgent =
         key ->
             !bulk.includes(key)
-                && !PriorityClass.PROGRESS.includes(key)
+                && !key.measurement().equals(Quality.SEQUENCE)
                 && selected.matches(key.path());
     RegionImage image = region.image();
     if (Urgency.owesPriorities(image, wanted.pipeNumber(), position, wanted.pace(), canDivide)

@@ -18,7 +18,7 @@ record RegionBacklog(LocalRegion region, MemoryRows.Holder pipe, long position) 
 
   /** Returns the unsent rows in memory, and the unsent files that end after a log index. */
   Backlog after(long index) {
-    Deferrals deferrals = region.image().deferralsOf(pipe.pipeNumber()).backlog();
+    Deferrals deferrals = region.image().deferralsOf(pipe.pipeNumber());
     long files = 0;
     long bytes = 0;
     long oldestAtMs = 0;

@@ -7,9 +7,12 @@ import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.PipeId;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.PropertyPosition;
+import io.sluice.common.sync.RegionCompleteness;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.SeriesRoom;
+import io.sluice.common.sync.TimeLimits;
 import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.thread.NodeRuntime;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.pipe.plan.PassedRanges;
@@ -37,6 +40,7 @@ import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.tsfile.cut.TsFileCutter;
 import io.sluice.sync.sender.port.Backlog;
+import io.sluice.sync.sender.port.FeedPosition;
 import io.sluice.sync.sender.port.Pace;
 import io.sluice.sync.sender.port.QuarantineSize;
 import io.sluice.sync.sender.port.ReadyRange;
@@ -65,8 +69,10 @@ import org.slf4j.LoggerFactory;
 public final class RegionSource implements SourceRegion {
   private static final Logger LOG = LoggerFactory.getLogger("sync.sender");
   private static final long WRITE_MS_MAX = 10_000;
+  private static final long BARRIER_MS_MAX = 1_000;
 
   private final LocalRegion region;
+  private final RegionReader reader;
   private final Changesets changesets;
   private final SliceReader slices;
   private final PriorityWatch priorities;
@@ -105,6 +111,7 @@ public final class RegionSource implements SourceRegion {
       TimePrecision precision) {
     this.precision = precision;
     this.region = region;
+    this.reader = reader;
     this.selections = new SelectionLog(region);
     this.waiting = new WaitingSeriesLog(region, cutter, this::propose);
     this.baselines = baselines;
@@ -232,7 +239,7 @@ public final class RegionSource implements SourceRegion {
     OptionalLong heldStart = region.memoryRows().nextHeldStart(wanted.pipeNumber(), index);
     long unsentPoints = region.memoryRows().pointsAfter(index);
     RegionImage image = region.image();
-    selections.requireCurrent(wanted);
+    selections.requireCurrent(wanted.pipeNumber(), wanted.scope());
     Baseline baseline = baselines.of(wanted.pipeNumber(), region);
     return new RegionFacts(
         region.database(),
@@ -365,6 +372,34 @@ public final class RegionSource implements SourceRegion {
     try (RegionView view = region.view()) {
       return RegionFacts.Parts.of(view);
     }
+  }
+
+  @Override
+  public Optional<RegionCompleteness> completeness(FeedPosition feed) {
+    Optional<ShippingOrder.Place> place = order.placeOf(region.id(), feed.pipeNumber());
+    try {
+      selections.requireCurrent(feed.pipeNumber(), feed.scope());
+      if (place.isEmpty() || !stillLeads(region)) {
+        return Optional.empty();
+      }
+      TimeLimits limits =
+          new RegionLimits(region, reader, precision, rows.holder(feed.pipeNumber()), feed).find();
+      return Optional.of(place.get().report(feed.checkpoint(), feed.lagMs(), limits));
+    } catch (IOException | StatusException e) {
+      LOG.debug("The completeness of region {} is not reported this time", region.id(), e);
+      return Optional.empty();
+    }
+  }
+
+  /** A leader that was paused may have missed the writes of its successor. */
+  static boolean stillLeads(LocalRegion region) {
+    return NodeRuntime.orAfter(BARRIER_MS_MAX, null, region.readBarrier()).join()
+        instanceof ApplyResult.Applied;
+  }
+
+  @Override
+  public long lastHistoryStep(long pipeNumber) {
+    return region.image().quarantine().lastStepIndex(pipeNumber);
   }
 
   @Override
@@ -509,7 +544,7 @@ public final class RegionSource implements SourceRegion {
     Optional<Frame.Properties> batch =
         PropertyExport.next(region.image(), received, upToIndex, wanted);
     // An outdated selection must not consume the revisions that a switch makes for added series.
-    selections.requireCurrent(wanted);
+    selections.requireCurrent(wanted.pipeNumber(), wanted.scope());
     return batch;
   }
 

@@ -1,6 +1,8 @@
 package io.sluice.datanode.pipe.outgoing;
 
 import io.sluice.common.feature.Feature;
+import io.sluice.common.sync.RegionCompleteness;
+import io.sluice.common.sync.TimeLimits;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.storage.read.RegionReader;
 import io.sluice.storage.region.replica.LocalRegion;
@@ -150,6 +152,16 @@ public final class RegionSources implements SourceRegions {
   @Override
   public List<SourceRegion> led() {
     return new ArrayList<>(led.values());
+  }
+
+  @Override
+  public List<RegionCompleteness> unused(long pipeNumber) {
+    return order
+        .places(pipeNumber)
+        .filter(place -> place.slots() > 1 && regions.leadsUnwritten(place.region()))
+        .filter(place -> regions.look(place.region()).filter(RegionSource::stillLeads).isPresent())
+        .map(place -> place.report(0, RegionCompleteness.LAG_MS_MIN, TimeLimits.NONE))
+        .toList();
   }
 
   @Override

@@ -84,13 +84,13 @@ final class SelectionLog {
    */
   private SelectionHistory history(Wanted wanted) throws IOException {
     List<SelectionStep> steps = steps(wanted.pipeNumber());
-    requireCurrent(wanted);
+    requireCurrent(wanted.pipeNumber(), wanted.scope());
     return new SelectionHistory(wanted.scope(), steps, region.database());
   }
 
   /** Fails if the log has a revision that this node's pipe table lacks. */
-  void requireCurrent(Wanted wanted) throws IOException {
-    if (SelectionHistory.revisionOf(steps(wanted.pipeNumber())) > wanted.scope().revision()) {
+  void requireCurrent(long pipeNumber, PipeScope scope) throws IOException {
+    if (SelectionHistory.revisionOf(steps(pipeNumber)) > scope.revision()) {
       throw new IOException(
           "the pipe was altered, and this DataNode has not received the new selection from a"
               + " ConfigNode yet. If this persists, drop the pipe and create it again");

@@ -3,13 +3,19 @@ package io.sluice.datanode.pipe.outgoing;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.PartingRegion;
 import io.sluice.common.rpc.RegionInfo;
+import io.sluice.common.sync.RegionCompleteness;
+import io.sluice.common.sync.TimeLimits;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Decides, by the catalog, which regions a pipe ships: those of existing databases, and those of
@@ -25,7 +31,8 @@ public final class ShippingOrder {
       Catalog of,
       Map<UUID, RegionInfo> live,
       Map<UUID, Set<Long>> waited,
-      List<PendingDrop> pendingDrops) {
+      List<PendingDrop> pendingDrops,
+      Map<UUID, Place> places) {
     static Known of(Catalog catalog) {
       Map<UUID, RegionInfo> live = new HashMap<>();
       for (RegionInfo region : catalog.getRegions()) {
@@ -38,7 +45,12 @@ public final class ShippingOrder {
         UUID id = UUID.fromString(pendingDrop.getRegion().getUuid());
         waited.put(id, new HashSet<>(pendingDrop.getPipeNumbers()));
       }
-      return new Known(catalog, live, waited, pendingDrops.stream().map(PendingDrop::of).toList());
+      return new Known(
+          catalog,
+          live,
+          waited,
+          pendingDrops.stream().map(PendingDrop::of).toList(),
+          Place.allOf(catalog));
     }
 
     boolean ships(UUID region, long pipe) {
@@ -48,6 +60,28 @@ public final class ShippingOrder {
       }
       RegionInfo info = live.get(region);
       return info != null && pendingDrops.stream().noneMatch(old -> old.precedes(info, pipe));
+    }
+  }
+
+  /** The place of a region among those of its database. */
+  record Place(UUID region, String database, int slot, int slots) {
+    private static Map<UUID, Place> allOf(Catalog catalog) {
+      Map<UUID, Place> places = new HashMap<>();
+      catalog.getRegions().stream()
+          .sorted(Comparator.comparingInt(RegionInfo::getId))
+          .collect(Collectors.groupingBy(RegionInfo::getDatabase))
+          .forEach(
+              (database, regions) -> {
+                for (int slot = 0; slot < regions.size(); slot++) {
+                  UUID id = UUID.fromString(regions.get(slot).getUuid());
+                  places.put(id, new Place(id, database, slot, regions.size()));
+                }
+              });
+      return places;
+    }
+
+    RegionCompleteness report(long checkpoint, long lagMs, TimeLimits limits) {
+      return new RegionCompleteness(region, database, slot, slots, checkpoint, lagMs, limits);
     }
   }
 
@@ -79,6 +113,19 @@ public final class ShippingOrder {
 
   boolean ships(UUID region, long pipe) {
     return now().ships(region, pipe);
+  }
+
+  /** Returns the place of a region that exists and does not wait for a dropped one. */
+  Optional<Place> placeOf(UUID region, long pipe) {
+    Known current = now();
+    return Optional.ofNullable(current.places().get(region))
+        .filter(place -> current.ships(region, pipe));
+  }
+
+  /** Returns the places of all such regions. */
+  Stream<Place> places(long pipe) {
+    Known current = now();
+    return current.places().values().stream().filter(one -> current.ships(one.region(), pipe));
   }
 
   List<UUID> awaitedDrops(UUID region, long pipe) {

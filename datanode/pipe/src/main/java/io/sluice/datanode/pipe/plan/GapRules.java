@@ -32,7 +32,6 @@ final class GapRules {
 
   private final Outlook outlook;
   private final StepRules steps;
-  private final ProgressRules progress;
   private final Deferrals deferrals;
   private final long position;
   private final Pace pace;
@@ -41,7 +40,6 @@ final class GapRules {
   GapRules(Outlook outlook, StepRules steps) {
     this.steps = steps;
     this.outlook = outlook;
-    this.progress = new ProgressRules(outlook);
     this.deferrals = outlook.deferrals;
     this.position = outlook.position;
     this.pace = outlook.wanted.pace();
@@ -53,18 +51,14 @@ final class GapRules {
     if (!outlook.facts.canDefer()) {
       return Optional.empty();
     }
-    return change()
-        .or(progress::change)
-        .or(this::division)
-        .<Plan>map(Plan.Log::new)
-        .or(this::nextSlice);
+    return change().or(this::division).<Plan>map(Plan.Log::new).or(this::nextSlice);
   }
 
   /** Returns the index up to which gaps take every series, or the position. */
   long takenTo() {
     List<Gap> here =
-        deferrals.backlog().gaps().stream()
-            .filter(gap -> gap.takes(position, position + 1))
+        deferrals.gaps().stream()
+            .filter(gap -> gap.takes(position, position + 1) && !gap.series().isProgress())
             .toList();
     long takenTo = position;
     for (Gap gap : here) {
@@ -239,13 +233,8 @@ final class GapRules {
       return Optional.empty();
     }
     return Urgency.sendable(deferrals, position, pace)
-        .filter(
-            gap ->
-                !gap.series().isProgress()
-                    || nextSlice(gap).filter(slice -> progress.mayFollow(slice.file())).isPresent())
         .min(
             Comparator.comparingInt((Gap gap) -> Urgency.of(gap, pace))
-                .thenComparing(gap -> !gap.series().isProgress())
                 .thenComparingLong(gap -> gap.history() ? gap.upTo() : gap.after()))
         .filter(gap -> Urgency.of(gap, pace) <= pace.sliceUrgency())
         // Another replica may have executed a pending merge, and passed files that it has replaced.

@@ -167,10 +167,7 @@ final class StepRules {
             historyOf(gap), outlook.image, new HistoryDeletions(outlook, gap.upTo())::of)
         : outlook.omissions(
             slice.file().end(),
-            filter ->
-                filter
-                    .only(new ProgressRules(outlook).seriesOf(gap, slice))
-                    .within(gap.series().times()));
+            filter -> filter.only(gap.series()::includes).within(gap.series().times()));
   }
 
   /** Returns what a gap of history has, which is nothing if a later step has replaced its own. */

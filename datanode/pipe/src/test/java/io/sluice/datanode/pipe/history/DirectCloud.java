@@ -1,6 +1,7 @@
 package io.sluice.datanode.pipe.history;
 
 import io.sluice.common.config.HostPort;
+import io.sluice.common.sync.Completeness;
 import io.sluice.common.sync.SeriesRoom;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.rows.SeriesPoints;
@@ -16,6 +17,7 @@ import io.sluice.datanode.request.LedRegion;
 import io.sluice.datanode.request.SeriesNamesRequest;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.storage.region.TypeChange;
+import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.tsfile.cut.TsFileCutter;
 import io.sluice.storage.tsfile.write.SealedFileWriter;
 import io.sluice.sync.receiver.port.ChangesetPart;
@@ -78,6 +80,11 @@ record DirectCloud(UUID clusterId, Function<String, DirectRegion> regions)
   public List<ChangesetPart> splitRows(
       List<SeriesPoints> columns, String database, Predicate<UUID> wanted) {
     return List.of(new StreamedPart(access(database), columns, Runnable::run));
+  }
+
+  @Override
+  public void storeHorizon(String database, UUID sender, Completeness report) {
+    regions.apply(database).apply(LogEntry.ReportHorizon.of(sender, report));
   }
 
   @Override

@@ -214,7 +214,9 @@ final class DirectRegion implements LocalRegion {
 
   /** Returns the production source of this region. It keeps temporary files in {@code folder}. */
   RegionSource source(Path folder) {
-    Catalog catalog = new Catalog().setRegions(List.of(new RegionInfo().setUuid(id.toString())));
+    Catalog catalog =
+        new Catalog()
+            .setRegions(List.of(new RegionInfo().setUuid(id.toString()).setDatabase(database)));
     return new RegionSource(
         this,
         CUTTER,

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Queue;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
@@ -157,6 +158,27 @@ final class Plant {
       unconfirmed.remove();
     }
     return unconfirmed.isEmpty() ? 0 : loop.nowMs() - unconfirmed.peek().atMs();
+  }
+
+  /** Checks that a node does not claim the time of the oldest write that the first one lacks. */
+  void assertNotClaimedBy(VirtualNode node) {
+    Write missing = unconfirmed.peek();
+    if (missing != null
+        && node.region(missing.last().device()).image().series(missing.last()).isPresent()) {
+      assertThat(node.horizon(missing.last()))
+          .as("the horizon without %s", missing)
+          .isLessThan(VirtualPipe.EPOCH_MS + missing.atMs());
+    }
+  }
+
+  /** Checks that a node has every point of a series up to its horizon, and returns that. */
+  long assertCompleteAt(VirtualNode node, SeriesKey key) {
+    Set<Long> arrived = node.read(key, TimeRange.ALL).keySet();
+    long horizon = arrived.isEmpty() ? Long.MIN_VALUE : node.horizon(key);
+    assertThat(arrived.containsAll(expected.get(key).headMap(horizon, true).keySet()))
+        .as("%s is complete up to %d with %d points", key.path(), horizon, arrived.size())
+        .isTrue();
+    return horizon;
   }
 
   void assertEqualTo(VirtualNode cloud) {

@@ -154,6 +154,8 @@ final class RuleMonitor {
    */
   private void checkLag() {
     long lagMs = site.plant.lagMs(site.cloud);
+    site.plant.assertNotClaimedBy(site.cloud);
+    site.plant.assertNotClaimedBy(site.last());
     if (pipe.caughtUp()) {
       assertThat(lagMs).as("the true lag of a pipe that has caught up").isZero();
       caughtUpAtMs = nowMs();

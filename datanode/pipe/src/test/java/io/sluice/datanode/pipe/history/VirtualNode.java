@@ -1,7 +1,9 @@
 package io.sluice.datanode.pipe.history;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
+import io.sluice.storage.change.HorizonScan;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.read.SeriesWalk;
@@ -96,6 +98,18 @@ final class VirtualNode implements SourceRegions, AutoCloseable {
       }
     }
     return values;
+  }
+
+  /** Returns the timestamp up to which this node takes a received series to be complete. */
+  long horizon(SeriesKey key) {
+    DirectRegion region = region(key.device());
+    try (RegionView view = region.view()) {
+      return new HorizonScan(region.image(), view, region.reader, TimePrecision.MILLISECOND, 0)
+          .of(key)
+          .last();
+    } catch (StatusException e) {
+      throw new AssertionError(e);
+    }
   }
 
   @Override

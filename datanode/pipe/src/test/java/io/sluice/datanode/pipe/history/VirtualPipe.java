@@ -155,6 +155,11 @@ final class VirtualPipe implements AutoCloseable {
     update();
   }
 
+  /** Logs what RETRY PIPE logs. */
+  void retry(String device) {
+    from.region(device).apply(new LogEntry.Rejoin(number));
+  }
+
   void select(String... patterns) {
     var selection =
         new PipeSelection(Stream.of(patterns).map(PathPattern::parse).toList(), TimeRange.ALL);

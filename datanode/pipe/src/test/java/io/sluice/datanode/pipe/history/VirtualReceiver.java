@@ -32,6 +32,7 @@ final class VirtualReceiver implements ReceiverConnection.Admission {
   private final SenderContacts contacts;
   private final Optional<SslContext> tls;
   private long contentBytes;
+  private long reportFrames;
 
   VirtualReceiver(VirtualLoop loop, VirtualNode node, Optional<SslContext> tls) throws IOException {
     var cluster = new DirectCloud(node.clusterId(), node::region);
@@ -75,6 +76,10 @@ final class VirtualReceiver implements ReceiverConnection.Admission {
     return contentBytes;
   }
 
+  long reportFrames() {
+    return reportFrames;
+  }
+
   /** Returns what SHOW SENDERS shows, if a heartbeat has arrived since the last call. */
   Optional<SenderBacklog> takeHeartbeat() {
     return contacts.take().stream()
@@ -93,6 +98,8 @@ final class VirtualReceiver implements ReceiverConnection.Admission {
         contentBytes += rows.content().remaining();
       } else if (message instanceof Frame.RowPart rows) {
         contentBytes += rows.content().remaining();
+      } else if (message instanceof Frame.DeliveryReport) {
+        reportFrames++;
       }
       ctx.fireChannelRead(message);
     }

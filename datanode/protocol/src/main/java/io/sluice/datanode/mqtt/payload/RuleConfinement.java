@@ -21,7 +21,6 @@ import java.util.regex.Pattern;
  * could redirect or discard data that it may not see. Immutable.
  */
 public final class RuleConfinement {
-  private static final PathPattern EVERYTHING = PathPattern.parse("root.**");
 
   /** These stand for the wildcards of a filter and for keys while a path is built. */
   private static final String ANY_NODE = "_any_";
@@ -73,7 +72,7 @@ public final class RuleConfinement {
 
   /** Checks each message again, because the node's own rules can change. */
   public Rules.Overrides confine(Rules received, ManagedSelection selection) {
-    boolean unlimited = selection.includes(EVERYTHING);
+    boolean unlimited = selection.includes(PathPattern.ALL);
     return (topic, payload, own) -> {
       Rule rule = received.match(topic);
       return rule.line() > 0 && (unlimited || isWithin(selection, topic, payload, rule, own))
@@ -120,7 +119,7 @@ public final class RuleConfinement {
   }
 
   private static PathPattern below(List<String> nodes) {
-    return nodes.isEmpty() ? EVERYTHING : pattern(nodes).child("**");
+    return nodes.isEmpty() ? PathPattern.ALL : pattern(nodes).child("**");
   }
 
   private static PathPattern pattern(List<String> nodes) {

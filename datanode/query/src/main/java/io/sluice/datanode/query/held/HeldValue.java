@@ -2,7 +2,9 @@ package io.sluice.datanode.query.held;
 
 import io.sluice.common.value.Quality;
 import io.sluice.sql.statement.Hold;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.apache.tsfile.block.column.Column;
 
 /** The latest value of one series, and the time until which it is known. Not thread-safe. */
@@ -14,6 +16,9 @@ public final class HeldValue {
   private final boolean[] offline;
 
   private int offlineCount;
+
+  /** For the timestamps of some points, the last time at which they are known. */
+  private Map<Long, Long> ends = Map.of();
 
   /** Null before the first point. */
   private Column values;
@@ -33,6 +38,16 @@ public final class HeldValue {
     this.horizon = horizon;
     this.ticksMax = ticksMax;
     this.offline = new boolean[sources];
+  }
+
+  /** Sets the last time at which the points with some timestamps are known. */
+  public void endAt(Map<Long, Long> lastTimes) {
+    ends = lastTimes;
+  }
+
+  /** Returns the timestamps of the points that {@link #endAt} has limited. */
+  public Set<Long> endingPoints() {
+    return ends.keySet();
   }
 
   /** Takes a point. The quality and the {@code @online} of the same timestamp must follow it. */
@@ -71,12 +86,17 @@ public final class HeldValue {
       return Math.min(horizon, time);
     }
     boolean expires = ticksMax != Hold.UNLIMITED && time <= Long.MAX_VALUE - ticksMax;
-    return expires ? Math.min(horizon, time + ticksMax - 1) : horizon;
+    long last = ends.isEmpty() ? horizon : Math.min(horizon, ends.getOrDefault(time, horizon));
+    return expires ? Math.min(last, time + ticksMax - 1) : last;
   }
 
   /** Returns whether any new value would be known until a time. */
   boolean holdsUntil(long timestamp) {
-    return offlineCount == 0 && ticksMax == Hold.UNLIMITED && timestamp <= horizon;
+    return offlineCount == 0
+        && ticksMax == Hold.UNLIMITED
+        && timestamp <= horizon
+        && ends.keySet().stream()
+            .allMatch(end -> end > timestamp || (values != null && end < time));
   }
 
   public long horizon() {

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
@@ -147,8 +148,12 @@ final class GapPanes {
   }
 
   /** Returns the times of the latest range in which the points of a series must be read. */
-  TimeSet of(GapSeries.Of series) {
+  TimeSet of(GapSeries.Of series, HeldValue state) {
     return new TimeSet(
-        series.scanned().flatMap(one -> tracks.get(one.key()).gaps.stream()).toList());
+        Stream.concat(
+                series.scanned().flatMap(one -> tracks.get(one.key()).gaps.stream()),
+                state.endingPoints().stream()
+                    .map(time -> new TimeRange(panes.firstMs(time), panes.lastMs(time))))
+            .toList());
   }
 }

@@ -7,6 +7,7 @@ import io.sluice.common.value.Quality;
 import io.sluice.datanode.query.aggregate.PointLookup;
 import io.sluice.datanode.query.expression.Order;
 import io.sluice.datanode.routing.ClusterRegions;
+import io.sluice.storage.change.SeriesHorizon;
 import io.sluice.storage.point.SeriesKey;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -28,7 +29,10 @@ public final class GapSeries {
   private final Map<String, SelectedSeries.Found> byPath = new HashMap<>();
 
   /** The last timestamp of each {@code @sequence}, as of its first use by the query. */
-  private final Map<SeriesKey, Long> horizons = new ConcurrentHashMap<>();
+  private final Map<SeriesKey, Long> collected = new ConcurrentHashMap<>();
+
+  /** The same for the senders of each series. */
+  private final Map<SeriesKey, SeriesHorizon> delivered = new ConcurrentHashMap<>();
 
   /**
    * The series that apply to one series.
@@ -36,6 +40,7 @@ public final class GapSeries {
    * @param online from all levels above it
    */
   record Of(
+      SelectedSeries.Found series,
       Optional<SelectedSeries.Found> quality,
       List<SelectedSeries.Found> online,
       Optional<SelectedSeries.Found> sequence) {
@@ -79,6 +84,7 @@ public final class GapSeries {
     // Otherwise @online could never be seen as false.
     boolean isOnline = one.series().spec().measurement().equals(Quality.ONLINE);
     return new Of(
+        one,
         Optional.ofNullable(at(qualityPath(one))).filter(found -> Order.numeric(found.type())),
         existing(
                 isOnline
@@ -94,24 +100,39 @@ public final class GapSeries {
   }
 
   /**
-   * Reads how far the collectors of some series have come. This must precede the reading of their
-   * values, so that these are complete up to that time.
+   * Reads how far the senders and the collectors of some series have come. This must precede the
+   * reading of their values, so that these are complete up to that time.
    */
   void readHorizons(List<Of> series) throws StatusException {
+    SenderHorizons.of(
+            regions,
+            series.stream()
+                .map(Of::series)
+                .filter(one -> !delivered.containsKey(one.key()))
+                .toList(),
+            Map.of())
+        .forEach(delivered::putIfAbsent);
     List<SelectedSeries.Found> unread =
         series.stream()
             .flatMap(one -> one.sequence().stream())
-            .filter(one -> !horizons.containsKey(one.key()))
+            .filter(one -> !collected.containsKey(one.key()))
             .toList();
     Map<SeriesKey, PointLookup.Row> latest = LatestPoints.of(regions, unread, TimeRange.ALL);
     for (SelectedSeries.Found one : unread) {
       PointLookup.Row last = latest.get(one.key());
-      horizons.putIfAbsent(one.key(), last == null ? Long.MAX_VALUE : last.time());
+      collected.putIfAbsent(one.key(), last == null ? Long.MAX_VALUE : last.time());
     }
   }
 
-  /** Returns the last time of which the collector of a series knows. */
+  /** Returns the last time up to which a series has been collected and delivered. */
   long horizonOf(Of series) {
-    return series.sequence().map(one -> horizons.get(one.key())).orElse(Long.MAX_VALUE);
+    return Math.min(
+        delivered.get(series.series().key()).last(),
+        series.sequence().map(one -> collected.get(one.key())).orElse(Long.MAX_VALUE));
+  }
+
+  /** See {@link SeriesHorizon#ends}. */
+  Map<Long, Long> endsOf(Of series) {
+    return delivered.get(series.series().key()).ends();
   }
 }

@@ -24,7 +24,7 @@ record HeldLineage(HeldStates states, HeldTerm term, HeldAggregate aggregate) {
   private Lineage.Term ofValue(HeldStates.Input input) {
     long ticksMax = isCounter() ? Long.MAX_VALUE : states.hold().ticksMax();
     var reach = new Reach(Reach.Shape.STEP, new NextPoint(this, input.series()), ticksMax);
-    return new Lineage.Term(Set.of(input.series().key()), List.of(reach), /* recordsGaps= */ false);
+    return new Lineage.Term(Set.of(input.series().key()), List.of(reach), Lineage.Role.HELD);
   }
 
   private Stream<Lineage.Term> ofGaps(HeldStates.Input input) {
@@ -41,7 +41,7 @@ record HeldLineage(HeldStates states, HeldTerm term, HeldAggregate aggregate) {
   private Lineage.Term ofGap(
       SelectedSeries.Found series, Reach.Shape shape, SelectedSeries.Found endedBy) {
     var reach = new Reach(shape, new NextPoint(this, endedBy), Long.MAX_VALUE);
-    return new Lineage.Term(Set.of(series.key()), List.of(reach), /* recordsGaps= */ true);
+    return new Lineage.Term(Set.of(series.key()), List.of(reach), Lineage.Role.GAPS);
   }
 
   private boolean isCounter() {

@@ -33,6 +33,7 @@ record HeldStates(ClusterRegions regions, GapSeries gaps, Hold hold) {
       var state =
           new HeldValue(
               Math.min(hold.now(), gaps.horizonOf(input.gaps())), hold.ticksMax(), online.size());
+      state.endAt(gaps.endsOf(input.gaps()));
       PointLookup.Row value = values.get(input.series().key());
       if (value != null) {
         state.takeValue(value.time(), value.value(), 0);

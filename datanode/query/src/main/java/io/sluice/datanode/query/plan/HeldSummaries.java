@@ -153,7 +153,7 @@ final class HeldSummaries {
           one.add(
               part,
               summariesOf(block, plan.place(one.input.series()), statistics),
-              gaps.of(one.input.gaps()));
+              gaps.of(one.input.gaps(), one.state));
         }
         left = left.intersect(TimeRange.after(last));
       }

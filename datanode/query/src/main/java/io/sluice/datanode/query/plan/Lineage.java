@@ -18,9 +18,21 @@ public record Lineage(List<Term> terms, List<PathPattern> groups) {
    * One call of an aggregate function.
    *
    * @param series those of its arguments and of the WHERE clause
-   * @param recordsGaps whether these series only say when the others are unknown
    */
-  public record Term(Set<SeriesKey> series, List<Reach> reaches, boolean recordsGaps) {}
+  public record Term(Set<SeriesKey> series, List<Reach> reaches, Role role) {
+    public boolean recordsGaps() {
+      return role == Role.GAPS;
+    }
+  }
+
+  /** How a term uses its series. */
+  public enum Role {
+    POINTS,
+    /** Their values hold for as long as their senders are complete. */
+    HELD,
+    /** They only say when other series are unknown. */
+    GAPS
+  }
 
   /** Returns all series without duplicates, except for those that record gaps. */
   public List<SeriesKey> series() {

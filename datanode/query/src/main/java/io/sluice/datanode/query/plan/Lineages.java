@@ -60,7 +60,7 @@ final class Lineages {
     return new Lineage.Term(
         Stream.concat(keys(call), keys(wanted.where())).collect(Collectors.toSet()),
         Stream.concat(aggregation.reach().stream(), differences).distinct().toList(),
-        /* recordsGaps= */ false);
+        Lineage.Role.POINTS);
   }
 
   /** GROUP BY LEVEL names a group by its pattern, and {@code count_time} combines whole devices. */

@@ -16,6 +16,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.tsfile.enums.TSDataType;
 
@@ -165,6 +167,20 @@ public final class SelectedSeries {
   public Found source(SeriesKey key) {
     Found own = at(key.path());
     return own == null && gaps != null ? gaps.at(key.path()) : own;
+  }
+
+  /** Divides items into lists of limited size whose series are in one region. */
+  public static <T> List<List<T>> byRegion(List<T> items, Function<T, Found> series, int sizeMax) {
+    List<List<T>> lists = new ArrayList<>();
+    for (List<T> ofRegion :
+        items.stream()
+            .collect(Collectors.groupingBy(one -> series.apply(one).region().id()))
+            .values()) {
+      for (int from = 0; from < ofRegion.size(); from += sizeMax) {
+        lists.add(ofRegion.subList(from, Math.min(ofRegion.size(), from + sizeMax)));
+      }
+    }
+    return lists;
   }
 
   /** Where they are. */
