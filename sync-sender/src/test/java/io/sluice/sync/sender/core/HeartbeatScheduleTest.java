@@ -3,6 +3,8 @@ package io.sluice.sync.sender.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.sync.HeartbeatInterval;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class HeartbeatScheduleTest {
@@ -55,5 +57,21 @@ class HeartbeatScheduleTest {
       }
     }
     assertThat(attempts).isBetween(144, 165);
+  }
+
+  @Test
+  void aStreamOfRowsCostsOnlyAFewEarlyHeartbeats() {
+    var streaming = new HeartbeatSchedule(0);
+    List<Long> seconds = new ArrayList<>();
+    for (long nowMs = 0; nowMs < 125_000; nowMs += 250) {
+      if (streaming.due(false, nowMs)) {
+        seconds.add(nowMs / 1_000);
+        streaming.begin(nowMs);
+        streaming.answered(HeartbeatInterval.DEFAULT);
+      }
+      streaming.delivered(nowMs);
+    }
+
+    assertThat(seconds).containsExactly(0L, 2L, 6L, 14L, 30L, 60L, 90L, 120L);
   }
 }

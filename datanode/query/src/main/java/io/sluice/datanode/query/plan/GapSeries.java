@@ -31,8 +31,10 @@ public final class GapSeries {
   /** The last timestamp of each {@code @sequence}, as of its first use by the query. */
   private final Map<SeriesKey, Long> collected = new ConcurrentHashMap<>();
 
-  /** The same for the senders of each series. */
-  private final Map<SeriesKey, SeriesHorizon> delivered = new ConcurrentHashMap<>();
+  private final List<SelectedSeries.Found> all;
+
+  /** The horizons of all series, as of the first use of any; null before that. */
+  private volatile Map<SeriesKey, SeriesHorizon> delivered;
 
   /**
    * The series that apply to one series.
@@ -53,6 +55,7 @@ public final class GapSeries {
   /** Finds them for some series, in regions that hide nothing. */
   GapSeries(ClusterRegions regions, List<SelectedSeries.Found> series) throws StatusException {
     this.regions = regions;
+    this.all = series;
     Map<String, Set<String>> byDatabase = new HashMap<>();
     Set<String> devices = new HashSet<>();
     for (SelectedSeries.Found one : series) {
@@ -104,14 +107,7 @@ public final class GapSeries {
    * reading of their values, so that these are complete up to that time.
    */
   void readHorizons(List<Of> series) throws StatusException {
-    SenderHorizons.of(
-            regions,
-            series.stream()
-                .map(Of::series)
-                .filter(one -> !delivered.containsKey(one.key()))
-                .toList(),
-            Map.of())
-        .forEach(delivered::putIfAbsent);
+    readDelivered();
     List<SelectedSeries.Found> unread =
         series.stream()
             .flatMap(one -> one.sequence().stream())
@@ -121,6 +117,12 @@ public final class GapSeries {
     for (SelectedSeries.Found one : unread) {
       PointLookup.Row last = latest.get(one.key());
       collected.putIfAbsent(one.key(), last == null ? Long.MAX_VALUE : last.time());
+    }
+  }
+
+  private synchronized void readDelivered() throws StatusException {
+    if (delivered == null) {
+      delivered = SenderHorizons.of(regions, all, Map.of());
     }
   }
 
