@@ -55,12 +55,12 @@ public final class DeviceWatch {
       String name = measurements.get(i);
       WatchedSeries series = device == null ? null : device.series.get(name);
       if (series != null) {
-        series.value(time, values.get(i).hashCode(), values.size(), at.current());
+        series.value(time, values.get(i), values.size(), at.current());
       } else if (Quality.isReserved(name)) {
         storedQuality(path, time, name, values.get(i));
         device = device == null ? devices.get(path) : device;
       } else if ((series = admit(path, name)) != null) {
-        series.value(time, values.get(i).hashCode(), values.size(), at.current());
+        series.value(time, values.get(i), values.size(), at.current());
         device = devices.get(path);
       }
     }

@@ -33,6 +33,7 @@ final class WatchedSeries {
 
   boolean hasQuality;
   private boolean good;
+  private boolean endsWithNan;
   private long qualityTime = NONE;
 
   private long newest = NONE;
@@ -67,7 +68,15 @@ final class WatchedSeries {
     READING
   }
 
-  void value(long time, int hash, int width, TimeRange current) {
+  void value(long time, Object value, int width, TimeRange current) {
+    boolean isNan = value instanceof Number number && Double.isNaN(number.doubleValue());
+    if (time >= plausible || time >= current.first()) {
+      endsWithNan = isNan;
+    }
+    if (isNan) {
+      return;
+    }
+    int hash = value.hashCode();
     if (time != latest && (time > plausible || time >= current.first())) {
       repeats |= newest != NONE && hash == valueHash;
       rowWidth = rowWidth == 0 || rowWidth == width ? width : 1;
@@ -117,7 +126,9 @@ final class WatchedSeries {
       examinedAtMs = at.nowMs();
       fresh = false;
     }
-    return holds && good && oldValues <= OLD_VALUES_MAX ? Delivery.READING : delivery;
+    return holds && good && !endsWithNan && oldValues <= OLD_VALUES_MAX
+        ? Delivery.READING
+        : delivery;
   }
 
   /** Returns why there are no readings. */
@@ -129,7 +140,7 @@ final class WatchedSeries {
   }
 
   private boolean isBad() {
-    return hasQuality && !good && qualityTime >= newest;
+    return endsWithNan || (hasQuality && !good && qualityTime >= newest);
   }
 
   /**

@@ -21,6 +21,30 @@ public final class Quality {
   public static final int GOOD = 192;
   public static final int STALE = 500;
 
+  /** The codes with which a value is unknown. They are part of the meaning of stored data. */
+  private static final List<Codes> UNKNOWN =
+      List.of(
+          new Codes(BAD, BAD),
+          // OPC DA and Ignition 7: bad, and "last usable value". For Ignition 8, 1 and 2 are good.
+          new Codes(3, 63),
+          new Codes(68, 71),
+          // Ignition 8 without the bits of its level: "last known value" and "initial value".
+          new Codes(257, 258),
+          // STALE and Ignition's faults, but not "provisional" (320) and "write pending" (700).
+          new Codes(300, 319),
+          new Codes(321, 699),
+          new Codes(701, 1_023),
+          // Ignition 8: "last known value" and "initial value".
+          new Codes(0x4000_0101, 0x4000_0102),
+          // OPC UA: "no communication", "last usable value" and "initial value", with any flags.
+          new Codes(0x408F_0000, 0x4090_FFFF),
+          new Codes(0x4092_0000, 0x4092_FFFF),
+          // The highest bit marks Bad and Error in OPC UA and Ignition 8, also as a sign.
+          new Codes(0x8000_0000L, 0xFFFF_FFFFL),
+          new Codes(Integer.MIN_VALUE, -1));
+
+  private record Codes(double first, double last) {}
+
   private Quality() {}
 
   /**
@@ -81,6 +105,14 @@ public final class Quality {
 
   /** Returns whether a range of qualities includes one with which a value is unknown. */
   public static boolean includesUnknown(double least, double greatest) {
-    return (least <= BAD && BAD <= greatest) || (least <= STALE && STALE <= greatest);
+    if (least == GOOD && greatest == GOOD) {
+      return false;
+    }
+    for (Codes codes : UNKNOWN) {
+      if (least <= codes.last && codes.first <= greatest) {
+        return true;
+      }
+    }
+    return false;
   }
 }

@@ -162,6 +162,37 @@ class StoppedDevicesTest {
   }
 
   @Test
+  void theCodesOfIgnitionStopASeries() {
+    startCollector();
+    node.store(PUMP, fleet.nowMs, "bar", 2, "bar@quality", -2_147_483_126);
+    expect(4, "+SERIES_STOPPED");
+    node.store(PUMP, fleet.nowMs, "on", true, "on@quality", 1_073_742_081);
+    expect(4, "+DEVICE_STOPPED");
+  }
+
+  @Test
+  void aDeviceThatSendsOnlyNanHasStopped() {
+    plant.put(M1, device -> node.store(device, fleet.nowMs, "temp", Double.NaN, "rpm", Float.NaN));
+    expect(4, "+DEVICE_STOPPED");
+    assertThat(fleet.lastText()).isEqualTo("only bad quality from root.site0.plant.m1");
+    node.restart();
+    expect(10);
+    plant.put(M1, this::machine);
+    expect(4, "-DEVICE_STOPPED");
+  }
+
+  @Test
+  void nanDoesNotHoldDespiteAGoodQualityUnlessItIsHistory() {
+    startCollector();
+    node.store(PUMP, fleet.nowMs - 86_400_000, "bar", Double.NaN, "bar@quality", 192);
+    expect(10);
+    node.store(PUMP, fleet.nowMs, "bar", Double.NaN, "bar@quality", 192);
+    expect(4, "+SERIES_STOPPED");
+    node.store(PUMP, fleet.nowMs, "bar", 2, "bar@quality", 192);
+    expect(4, "-SERIES_STOPPED");
+  }
+
+  @Test
   void aSourceThatIsOfflineOrMissingAfterARestartStopsItsDevices() {
     startCollector();
     node.store(PLC, fleet.nowMs, "@online", false);

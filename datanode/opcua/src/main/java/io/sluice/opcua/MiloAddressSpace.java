@@ -22,6 +22,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.tsfile.enums.TSDataType;
+import org.eclipse.milo.opcua.sdk.core.ValueRanks;
 import org.eclipse.milo.opcua.stack.core.AttributeId;
 import org.eclipse.milo.opcua.stack.core.NamespaceTable;
 import org.eclipse.milo.opcua.stack.core.OpcUaDataType;
@@ -317,7 +318,7 @@ final class MiloAddressSpace implements AddressSpace {
     List<DataValue> types = read(nodeIds, AttributeId.DataType);
     List<Integer> ranks =
         read(nodeIds, AttributeId.ValueRank).stream()
-            .map(data -> data.value().value() instanceof Integer rank ? rank : -1)
+            .map(data -> data.value().value() instanceof Integer rank ? rank : ValueRanks.Scalar)
             .toList();
     Iterator<DataValue> dimensions =
         read(
@@ -330,9 +331,19 @@ final class MiloAddressSpace implements AddressSpace {
     List<Shape> shapes = new ArrayList<>();
     for (int i = 0; i < nodeIds.size(); i++) {
       Shape shape = types.get(i).value().value() instanceof NodeId type ? shapeOf(type, 0) : ANY;
-      shapes.add(ranks.get(i) < 0 ? shape : arrayOf(shape, ranks.get(i), dimensions.next()));
+      int rank = ranks.get(i);
+      shapes.add(
+          rank < 0 ? withoutDimensions(shape, rank) : arrayOf(shape, rank, dimensions.next()));
     }
     return shapes;
+  }
+
+  /**
+   * With the ranks Any and ScalarOrOneDimension, each value can be an array, which has no deadband.
+   */
+  static Shape withoutDimensions(Shape element, int rank) {
+    return scalar(
+        element.type(), element.defect(), element.isNumber() && rank == ValueRanks.Scalar);
   }
 
   /** A server need not state the length, so each value is checked too. */

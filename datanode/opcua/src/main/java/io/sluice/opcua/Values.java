@@ -88,7 +88,7 @@ final class Values {
   static Reading reading(int handle, DataValue data) {
     Object raw = data.value().value();
     StatusCode status = data.statusCode();
-    if (raw == null || !(status.isGood() || status.isUncertain())) {
+    if (raw == null || !isUsable(status)) {
       return bad(handle, data, DEFECTS.get(status.value() & CODE_BITS));
     }
     if (raw instanceof Matrix
@@ -125,6 +125,11 @@ final class Values {
         ticks(data.sourceTime()),
         ticks(data.serverTime()),
         defect);
+  }
+
+  /** An uncertain status can also say that the source is lost, and the value only its last one. */
+  private static boolean isUsable(StatusCode status) {
+    return status.isGood() || !Quality.isUnknown((double) status.value());
   }
 
   private static Reading bad(int handle, DataValue data, Reading.Defect defect) {

@@ -7,6 +7,7 @@ import io.netty.buffer.Unpooled;
 import io.sluice.common.value.Quality;
 import io.sluice.datanode.collector.core.Reading;
 import io.sluice.datanode.collector.core.Ticks;
+import io.sluice.datanode.collector.port.AddressSpace.Shape;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -63,6 +64,25 @@ class ValuesTest {
             Reading.Defect.ARRAY,
             Reading.Defect.UNSUPPORTED,
             Reading.Defect.TOO_LARGE);
+  }
+
+  @Test
+  void theLastValueOfALostSourceIsNoReading() {
+    assertThat(Stream.of(0x408F_0000L, 0x408F_0480L, 0x4090_0000L, 0x4092_0000L, 0xC000_0000L))
+        .map(status -> read(1.5, status))
+        .allMatch(reading -> reading.quality() == Quality.BAD && reading.value() == null);
+    assertThat(Stream.of(0x4000_0000L, 0x4091_0000L, 0x4093_0000L, 0x4094_0000L))
+        .map(status -> read(1.5, status))
+        .allMatch(reading -> reading.quality() == Quality.UNCERTAIN && reading.value() != null);
+  }
+
+  @Test
+  void aDeadbandAppliesOnlyToARankThatExcludesArrays() {
+    var number = new Shape(TSDataType.DOUBLE, null, /* isNumber= */ true, /* isArray= */ false);
+
+    assertThat(Stream.of(-1, -2, -3))
+        .map(rank -> MiloAddressSpace.withoutDimensions(number, rank).isNumber())
+        .containsExactly(true, false, false);
   }
 
   @Test

@@ -19,7 +19,8 @@ public final class HeldHistory {
 
   private static final Map<String, String> TYPES =
       new TreeMap<>(Map.of("x", "DOUBLE", "y", "INT32", "running", "BOOLEAN", "state", "TEXT"));
-  private static final List<Integer> QUALITIES = List.of(0, 500, 64, 192);
+  private static final List<Integer> UNKNOWN = List.of(0, 500, 24, 68, -2_147_483_126, 0x408F_0000);
+  private static final List<Integer> KNOWN = List.of(64, 192, 216, 0x4000_0104);
 
   private final Random random;
   private final Map<String, NavigableMap<Integer, Object>> series = new TreeMap<>();
@@ -78,12 +79,13 @@ public final class HeldHistory {
       values.put(
           time,
           switch (name) {
-            case "x" -> random.nextInt(400) / 4.0;
+            case "x" ->
+                random.nextInt(left > 12 ? 500 : 5) == 0 ? Double.NaN : random.nextInt(400) / 4.0;
             case "y" -> random.nextInt(9);
             case "running" -> random.nextBoolean();
             default -> "s" + random.nextInt(3);
           });
-      qualities.put(time, random.nextInt(200) < 190 || left > 12 ? 192 : 0);
+      qualities.put(time, random.nextInt(200) < 190 || left > 12 ? 192 : any(UNKNOWN));
     }
     insert(path, values);
     if (series.containsKey(path + "@quality")) {
@@ -99,10 +101,14 @@ public final class HeldHistory {
         marks.put(time, false);
         marks.put(time + random.nextInt(END / 8), true);
       } else {
-        marks.put(time, QUALITIES.get(random.nextInt(QUALITIES.size())));
+        marks.put(time, any(random.nextBoolean() ? UNKNOWN : KNOWN));
       }
     }
     insert(path, marks);
+  }
+
+  private int any(List<Integer> codes) {
+    return codes.get(random.nextInt(codes.size()));
   }
 
   /** Round times make points, marks and the borders of windows coincide. */
@@ -147,9 +153,10 @@ public final class HeldHistory {
       Map.Entry<Integer, Object> point = series.get(path).floorEntry(time);
       boolean known =
           point != null
+              && !point.getValue().equals(Double.NaN)
               && time - point.getKey() < holdMs
               && qualities.subMap(point.getKey(), time + 1).values().stream()
-                  .noneMatch(quality -> quality.equals(0) || quality.equals(500))
+                  .noneMatch(UNKNOWN::contains)
               && (point.getKey() == time || !isOffline(path, time))
               && time <= horizon(path);
       values[time] = known ? point.getValue() : null;

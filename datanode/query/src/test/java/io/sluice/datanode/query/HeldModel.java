@@ -70,6 +70,7 @@ public final class HeldModel {
       List.of(
           Formula.of("running"),
           Formula.strict("y > 3", List.of("y"), all -> number(all[0]) > 3),
+          Formula.strict("NOT (x > 50)", List.of("x"), all -> number(all[0]) <= 50),
           Formula.strict("state != 's0'", List.of("state"), all -> !all[0].equals("s0")));
   private static final List<Formula> ARGUMENTS =
       List.of(
@@ -77,6 +78,10 @@ public final class HeldModel {
           Formula.of("x"),
           Formula.of("y"),
           Formula.strict("x * y", List.of("x", "y"), all -> number(all[0]) * number(all[1])),
+          Formula.strict(
+              "x % y",
+              List.of("x", "y"),
+              all -> number(all[1]) == 0 ? null : (Object) (number(all[0]) % number(all[1]))),
           new Formula(
               "CASE WHEN running THEN x ELSE 0 END",
               List.of("running", "x"),

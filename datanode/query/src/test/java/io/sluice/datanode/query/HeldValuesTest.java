@@ -101,6 +101,32 @@ class HeldValuesTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = ';',
+      textBlock =
+          """
+          select kw from root.c.p hold; 10.0 / null / 20.0 / null
+          select kw from root.c.p hold where time = 1500; null
+          select avg(kw), coverage(kw), count(kw) from root.c.p hold where time >= 0 and time < 4000; 15.0,0.5,4
+          select last_value(kw), max_time(kw) from root.c.p hold where time < 4000; 20.0,2999
+          select first_value(kw), min_time(kw) from root.c.p hold where time >= 1500; 20.0,2000
+          select time_duration(kw) from root.c.p hold where not (kw > 100); 2000
+          select coverage(total(kw)) from root.c.p hold where time >= 0 and time < 4000; 0.5
+          select avg(n / n), coverage(n / n) from root.c.p hold where time >= 0 and time < 4000; 1.0,0.75
+          select time_duration(n) from root.c.p hold where not (n / n > 5) and time < 4000; 3000
+          select coverage(sqrt(n - 1)) from root.c.p hold where time >= 0 and time < 4000; 0.75
+          select avg(kw), last_value(kw) from root.c.p; NaN,NaN
+          """)
+  void nanIsUnknownOnlyWithHold(String sql, String expected) throws StatusException {
+    run(
+        "create timeseries root.c.p.kw with datatype=FLOAT",
+        "create timeseries root.c.p.n with datatype=INT64",
+        "insert into root.c.p(time, kw, n) values (0, 10, 1), (1000, NaN, 0), (2000, 20, 2), (3000, NaN, 3)");
+
+    cluster.check(sql, expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
       quoteCharacter = '"',
       textBlock =
           """

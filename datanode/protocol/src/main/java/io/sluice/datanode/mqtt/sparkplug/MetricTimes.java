@@ -2,6 +2,7 @@ package io.sluice.datanode.mqtt.sparkplug;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.sluice.common.value.Quality;
 import io.sluice.datanode.mqtt.rule.Rule;
 import io.sluice.datanode.mqtt.sparkplug.core.Metric;
 import io.sluice.datanode.mqtt.sparkplug.core.SparkplugPayload;
@@ -35,15 +36,27 @@ final class MetricTimes {
    * @param changedMs the timestamp of the first message that had another value; {@link
    *     Long#MAX_VALUE} if none had
    * @param ticks whether the metric has had another timestamp before
+   * @param known whether that quality lets the value be known
    */
-  private record First(long timeMs, long valueHash, long sentMs, long changedMs, boolean ticks) {
+  private record First(
+      long timeMs, long valueHash, long sentMs, long changedMs, boolean ticks, boolean known) {
     First followedBy(First next) {
+      if (next.timeMs < timeMs && next.known != known && next.sentMs > sentMs) {
+        // At its own time, it would neither begin nor end the gap.
+        return new First(
+            next.timeMs, next.valueHash, next.sentMs, next.sentMs, /* ticks= */ false, next.known);
+      }
       if (next.timeMs != timeMs) {
         return new First(
-            next.timeMs, next.valueHash, next.sentMs, Long.MAX_VALUE, /* ticks= */ true);
+            next.timeMs,
+            next.valueHash,
+            next.sentMs,
+            Long.MAX_VALUE,
+            /* ticks= */ true,
+            next.known);
       }
       return next.valueHash != valueHash && next.sentMs > sentMs
-          ? new First(timeMs, valueHash, sentMs, Math.min(changedMs, next.sentMs), ticks)
+          ? new First(timeMs, valueHash, sentMs, Math.min(changedMs, next.sentMs), ticks, known)
           : this;
     }
 
@@ -128,7 +141,8 @@ final class MetricTimes {
               31 * hash + metric.quality(),
               sentMs,
               Long.MAX_VALUE,
-              /* ticks= */ false);
+              /* ticks= */ false,
+              !Quality.isUnknown(metric.quality()));
       First known = pending.getOrDefault(key, firsts.getIfPresent(key));
       First first = known == null ? own : known.followedBy(own);
       if (!first.ticks() && sentMs != metric.time()) {

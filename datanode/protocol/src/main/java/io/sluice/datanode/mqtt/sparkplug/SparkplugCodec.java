@@ -208,6 +208,7 @@ public final class SparkplugCodec {
                   metric.flaw);
     }
     Object value = metric.isNull ? null : metric.value;
+    int quality = Objects.requireNonNullElse(metric.quality, Quality.GOOD);
     metrics.add(
         new Metric(
             metric.alias,
@@ -215,7 +216,7 @@ public final class SparkplugCodec {
             metric.member,
             metric.datatype,
             metric.timeMs == Metric.NO_TIME ? timeMs : metric.timeMs,
-            Objects.requireNonNullElse(metric.quality, value == null ? Quality.BAD : Quality.GOOD),
+            value == null && !Quality.isUnknown(quality) ? Quality.BAD : quality,
             value,
             metric.flaw == null && !metric.isTransient && metric.template == null,
             metric.historical));

@@ -160,7 +160,8 @@ public final class SparkplugReader {
             rule.fixedAliases(),
             known.full(),
             known.nowMs(),
-            () -> arrival.applyAsLong(id));
+            () -> arrival.applyAsLong(id),
+            paths.precision());
     var absence = new Absence(paths.precision(), known.justConnected(), circumstances.arrival());
     if (delivery.payload() == null) {
       Transition.Result result =

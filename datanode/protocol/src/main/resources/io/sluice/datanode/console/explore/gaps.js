@@ -1,8 +1,8 @@
 /** @file Lists the gaps of a chart, and explains each from the series that record them. */
 import { may } from "../app/access.js";
-import { ifForbidden } from "../app/api.js";
+import { ifForbidden, selectRows } from "../app/api.js";
 import { showRows } from "../fleet/view.js";
-import { nodeName, quoteText, splitPath } from "../sql/quote.js";
+import { nodeName, quoteSuffix, quoteText, splitPath } from "../sql/quote.js";
 import { toMs } from "../sql/timestamps.js";
 import { swatch } from "../ui/colors.js";
 import { button } from "../ui/controls.js";
@@ -28,11 +28,7 @@ import { siteOf } from "./sites.js";
 
 const LISTED_MAX = 20;
 
-/** @type {Record<number, string>} */
-const QUALITIES = {
-  0: "The source reported bad quality",
-  500: "The source reported that the value is stale, or that values were lost,",
-};
+const [GOOD, STALE] = ["192", "500"];
 
 /** @param {number} ms */
 function lengthText(ms) {
@@ -123,8 +119,13 @@ async function explain({ series: { path }, trend }, gap, hold, signal) {
   if (offline) {
     return `The source went offline at ${at(offline)}, or its collector lost the connection.`;
   }
-  if (mark && QUALITIES[Number(mark.value)] && BigInt(mark.time) >= BigInt(value.time)) {
-    return `${QUALITIES[Number(mark.value)]} at ${at(mark)}.`;
+  if (value.value === "NaN" && /^(FLOAT|DOUBLE)$/.test(value.type)) {
+    return `The source reported NaN instead of a number at ${at(value)}.`;
+  }
+  if (mark && BigInt(mark.time) >= BigInt(value.time) && (await endsValue(mark, path, signal))) {
+    return mark.value === STALE
+      ? `The source reported that the value is stale, or that values were lost, at ${at(mark)}.`
+      : `The source reported bad quality (${mark.value}) at ${at(mark)}.`;
   }
   if (sequence && toMs(sequence.time) <= gap.from) {
     return `The collector's data is complete only until ${at(sequence)}. If its edge is offline or behind, the rest arrives later.`;
@@ -135,6 +136,17 @@ async function explain({ series: { path }, trend }, gap, hold, signal) {
   return hold === "auto" || hold === "true"
     ? "The source has recorded this gap in a series that you may not read."
     : `The last value before it is from ${at(value)}, and this view holds a value for at most ${hold}.`;
+}
+
+/**
+ * Asks the node whether a series is unknown with a quality, because only the node knows the codes.
+ * @param {import("./catalog.js").LastPoint} mark
+ * @param {string} path
+ * @param {AbortSignal} signal
+ */
+async function endsValue(mark, path, signal) {
+  const sql = `SELECT ${quoteSuffix(path)} AS held FROM root HOLD WHERE time = ${mark.time}`;
+  return mark.value !== GOOD && (await selectRows(sql, { signal }))[0]?.held === null;
 }
 
 /**

@@ -149,11 +149,11 @@ class TrendApiTest extends ExploreFixture {
   }
 
   @Test
-  void aValueThatIsNotANumberHidesNoOther() throws Exception {
+  void aValueThatIsNotANumberIsUnknownAndHidesNoOther() throws Exception {
     insert("s", regular(0, 1, 100, 1.5));
-    insert("s", Map.of(50L, "NaN", 52L, 9, 54L, -9));
+    insert("s", Map.of(51L, "NaN", 52L, 9, 54L, -9));
 
-    assertThat(spans(0, 99, "auto")).contains("50-59 -9.0..9.0 ?0");
+    assertThat(spans(0, 99, "auto")).contains("50-59 -9.0..9.0 ?1");
   }
 
   /** Each tick of the range is compared with a model of held values. */

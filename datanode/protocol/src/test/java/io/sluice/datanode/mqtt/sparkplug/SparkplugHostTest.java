@@ -197,6 +197,49 @@ class SparkplugHostTest {
     assertThat(problem).isNull();
   }
 
+  @ParameterizedTest
+  @CsvSource({"192, 0", "64, 0", "500, 500", "-2147483126, -2147483126"})
+  void aNullEndsAValueWithAnyQuality(int sent, int stored) throws Exception {
+    receive("NBIRTH", 0, withQuality(sent, aliases(List.of("t"))[0]));
+
+    assertThat(qualities).containsExactly("t@quality 1000 " + stored);
+  }
+
+  @SuppressWarnings("JavaUtilDate") // Tahu's interface.
+  private static Metric setpoint(long changedMs, int quality) throws Exception {
+    Metric metric = withQuality(quality, metric("t", 1L, MetricDataType.Double, 80.0));
+    metric.setTimestamp(new java.util.Date(changedMs));
+    return metric;
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {99, 9_999_999})
+  void aConstantThatReturnsAfterABirthWithoutItIsKnownAgain(long clockOfHost) throws Exception {
+    arrival = clockOfHost;
+    receive("NBIRTH", 0, setpoint(500, 192));
+    timeMs = 2_000;
+    receive("NBIRTH", 0);
+    restart(false);
+    timeMs = 3_000;
+    receive("NBIRTH", 0, setpoint(500, 192));
+    timeMs = 4_000;
+    receive("NBIRTH", 0, setpoint(500, 192));
+
+    assertThat(new HashSet<>(qualities))
+        .containsOnly("t@quality 500 192", "t@quality 2000 500", "t@quality 3000 192");
+    assertThat(new HashSet<>(points)).containsOnly("t 500 DOUBLE 80.0", "t 3000 DOUBLE 80.0");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"192, -2147483126", "-2147483126, 192"})
+  void aGapBeginsAndEndsAlthoughItsTimestampGoesBack(int first, int second) throws Exception {
+    receive("NBIRTH", 0, setpoint(900, first));
+    timeMs = 5_000;
+    receive("NDATA", 1, setpoint(500, second));
+
+    assertThat(qualities).containsExactly("t@quality 900 " + first, "t@quality 5000 " + second);
+  }
+
   private static Template motor(boolean definition, short rpm) throws Exception {
     return new Template.TemplateBuilder()
         .definition(definition)

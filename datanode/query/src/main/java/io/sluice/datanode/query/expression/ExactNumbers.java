@@ -71,6 +71,14 @@ public final class ExactNumbers {
     }
   }
 
+  /** Makes each NaN missing. */
+  ExactNumbers withoutNan() {
+    for (int row = 0; row < missing.length; row++) {
+      missing[row] |= Double.isNaN(doubles[row]);
+    }
+    return this;
+  }
+
   void copy(int row, ExactNumbers source, int sourceRow) {
     missing[row] = source.missing[sourceRow];
     whole[row] = source.whole[sourceRow];

@@ -1,6 +1,7 @@
 package io.sluice.datanode.query.held;
 
 import io.sluice.common.value.Quality;
+import io.sluice.datanode.query.expression.NanAsNull;
 import io.sluice.sql.statement.Hold;
 import java.util.OptionalLong;
 import org.apache.tsfile.block.column.Column;
@@ -40,7 +41,7 @@ public final class HeldValue {
     time = timestamp;
     values = column;
     row = position;
-    bad = false;
+    bad = NanAsNull.isNan(column, position);
   }
 
   /** A good quality does not bring a value back, because only a new point says what it is. */
@@ -60,7 +61,7 @@ public final class HeldValue {
     return isGood() && timestamp <= knownUntil();
   }
 
-  /** Returns whether there is a value that no quality has ended. */
+  /** Returns whether there is a value other than NaN that no quality has ended. */
   boolean isGood() {
     return values != null && !bad;
   }

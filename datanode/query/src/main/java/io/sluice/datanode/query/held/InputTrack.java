@@ -1,6 +1,7 @@
 package io.sluice.datanode.query.held;
 
 import io.sluice.common.value.Quality;
+import io.sluice.datanode.query.expression.NanAsNull;
 import io.sluice.datanode.query.expression.Nulls;
 import java.util.Arrays;
 import java.util.function.LongConsumer;
@@ -78,6 +79,9 @@ final class InputTrack {
   }
 
   private boolean beginsGap(Column quality, Column[] online) {
+    if (NanAsNull.hasNan(values, times.length)) {
+      return true;
+    }
     for (int row = 0; quality != null && row < times.length; row++) {
       if (!quality.isNull(row) && Quality.isUnknown(quality.getDouble(row))) {
         return true;

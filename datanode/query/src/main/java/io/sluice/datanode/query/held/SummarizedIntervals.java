@@ -1,16 +1,20 @@
 package io.sluice.datanode.query.held;
 
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.time.TimeSet;
 import io.sluice.datanode.query.aggregate.IntervalColumn;
 import io.sluice.datanode.query.expression.Builders;
+import io.sluice.datanode.query.expression.NanAsNull;
 import io.sluice.datanode.query.expression.Order;
 import io.sluice.storage.read.series.Statistic;
+import io.sluice.storage.rollup.Bucket;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.IntStream;
 import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.block.column.ColumnBuilder;
 import org.apache.tsfile.enums.TSDataType;
@@ -19,7 +23,7 @@ import org.apache.tsfile.read.common.block.TsBlockBuilder;
 
 /**
  * Computes the columns for the aggregates of one series from its statistics. That is possible for
- * times in which the series has no bad quality and is not offline. Not thread-safe.
+ * times in which the series has no NaN and no bad quality, and is not offline. Not thread-safe.
  */
 public final class SummarizedIntervals {
   private final HeldValue state;
@@ -40,6 +44,20 @@ public final class SummarizedIntervals {
     public Summaries(int panes, Map<Statistic, Column> columns) {
       this.panes = panes;
       this.columns = columns;
+    }
+
+    /** Returns the times in which a value may be NaN. Each consists of the points of a pane. */
+    public TimeSet withNan() {
+      Column sums = of(Statistic.SUM);
+      return new TimeSet(
+          IntStream.range(0, sums == null ? 0 : panes)
+              .filter(pane -> NanAsNull.isNan(sums, pane))
+              .mapToObj(
+                  pane ->
+                      new TimeRange(
+                          of(Statistic.FIRST_MS).getLong(pane),
+                          of(Statistic.LAST_MS).getLong(pane)))
+              .toList());
     }
 
     /** Returns the next pane that has points in a range, or -1. */
@@ -81,8 +99,12 @@ public final class SummarizedIntervals {
   }
 
   /** Returns the statistics from which some columns are computed. */
-  public static Set<Statistic> statisticsFor(Collection<IntervalColumn> columns) {
+  public static Set<Statistic> statisticsFor(Collection<IntervalColumn> columns, TSDataType type) {
     Set<Statistic> all = EnumSet.of(Statistic.FIRST_MS, Statistic.LAST_MS, Statistic.LAST);
+    if (Bucket.isFloating(type)) {
+      // The sum shows a NaN, and the files and rollups of every release have it.
+      all.add(Statistic.SUM);
+    }
     for (IntervalColumn column : columns) {
       all.addAll(
           switch (column) {

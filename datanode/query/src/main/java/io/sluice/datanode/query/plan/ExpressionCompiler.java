@@ -24,6 +24,7 @@ import io.sluice.sql.expression.ExpressionText;
 import io.sluice.sql.expression.Literal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.regex.PatternSyntaxException;
 import org.apache.tsfile.enums.TSDataType;
 
@@ -32,6 +33,7 @@ public final class ExpressionCompiler {
   private final Inputs inputs;
   private final UserCalls userCalls;
   private final TimeBase timeBase;
+  private final UnaryOperator<ColumnExpression> results;
 
   /** The expressions that are columns already: series of a scan, aggregates of groups. */
   @FunctionalInterface
@@ -41,6 +43,12 @@ public final class ExpressionCompiler {
   }
 
   public ExpressionCompiler(Inputs inputs, UserCalls userCalls) {
+    this(inputs, userCalls, UnaryOperator.identity());
+  }
+
+  /** Creates a compiler that wraps each arithmetic operation and each function. */
+  ExpressionCompiler(Inputs inputs, UserCalls userCalls, UnaryOperator<ColumnExpression> results) {
+    this.results = results;
     this.userCalls = userCalls;
     this.timeBase = userCalls.timeBase();
     this.inputs = inputs;
@@ -56,15 +64,15 @@ public final class ExpressionCompiler {
     } else if (expression instanceof Expression.Time) {
       return new RowTime();
     } else if (expression instanceof Expression.Arithmetic sum) {
-      return new Arithmetic(number(sum.left()), sum.operator(), number(sum.right()));
+      return results.apply(new Arithmetic(number(sum.left()), sum.operator(), number(sum.right())));
     } else if (expression instanceof Expression.Negative negative) {
       ColumnExpression value = compile(negative.value());
       boolean missing = value.type() == TSDataType.UNKNOWN;
       return missing ? value : new Negative(requireNumber(negative.value(), value));
     } else if (expression instanceof Expression.Call call) {
-      return scalar(call);
+      return results.apply(scalar(call));
     } else if (expression instanceof Expression.DefaultCall builtIn) {
-      return scalar(builtIn);
+      return results.apply(scalar(builtIn));
     } else if (expression instanceof Expression.Case choice) {
       return choice(choice.branches());
     }

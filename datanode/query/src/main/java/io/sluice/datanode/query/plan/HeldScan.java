@@ -4,6 +4,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.expression.ColumnExpression;
 import io.sluice.datanode.query.expression.Constant;
+import io.sluice.datanode.query.expression.NanAsNull;
 import io.sluice.datanode.query.expression.Order;
 import io.sluice.datanode.query.expression.SharedColumn;
 import io.sluice.datanode.query.held.HeldRows;
@@ -49,7 +50,7 @@ final class HeldScan {
     this.states = scans.heldStates();
     this.plan = scans.plan();
     this.borders = new TimeBorders(scans.timeBase());
-    this.compiler = new ExpressionCompiler(this::column, scans.userCalls());
+    this.compiler = new ExpressionCompiler(this::column, scans.userCalls(), NanAsNull::of);
   }
 
   /** Compiles expressions that are evaluated only at the start of each interval. */

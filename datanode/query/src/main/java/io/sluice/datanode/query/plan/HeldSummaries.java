@@ -62,10 +62,14 @@ final class HeldSummaries {
       this.source = batch.source(new Groups(term.aggregated(places)), term.targets());
     }
 
+    List<Statistic> statistics() {
+      return List.copyOf(SummarizedIntervals.statisticsFor(term.columns(), term.value().type()));
+    }
+
     void add(TimeRange range, SummarizedIntervals.Summaries summaries, TimeSet gaps)
         throws StatusException {
       TimeRange left = range;
-      for (TimeRange gap : gaps.intersect(range).ranges()) {
+      for (TimeRange gap : gaps.union(summaries.withNan()).intersect(range).ranges()) {
         addStatistics(left.intersect(TimeRange.before(gap.first())), summaries);
         addPoints(gap);
         left = left.intersect(TimeRange.after(gap.last()));
@@ -111,7 +115,7 @@ final class HeldSummaries {
   void compute() throws StatusException {
     Map<List<Object>, List<Series>> groups = new LinkedHashMap<>();
     for (Series one : all) {
-      List<Object> key = List.of(Math.min(times.last(), one.state.horizon()), one.term.columns());
+      List<Object> key = List.of(Math.min(times.last(), one.state.horizon()), one.statistics());
       groups.computeIfAbsent(key, first -> new ArrayList<>()).add(one);
     }
     for (List<Series> group : groups.values()) {
@@ -129,8 +133,7 @@ final class HeldSummaries {
 
   private void summarize(List<Series> group, TimeRange range) throws StatusException {
     Panes panes = panesFor(range);
-    List<Statistic> statistics =
-        List.copyOf(SummarizedIntervals.statisticsFor(group.get(0).term.columns()));
+    List<Statistic> statistics = group.get(0).statistics();
     ScanPlan plan = scans.plan();
     var gaps = new GapPanes(scans, panes);
     for (Series one : group) {

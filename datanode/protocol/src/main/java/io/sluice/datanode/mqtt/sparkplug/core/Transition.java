@@ -1,5 +1,6 @@
 package io.sluice.datanode.mqtt.sparkplug.core;
 
+import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.mqtt.sparkplug.core.EdgeNode.Held;
 import io.sluice.datanode.mqtt.sparkplug.core.EdgeNode.Position;
 import io.sluice.datanode.mqtt.sparkplug.core.EdgeNode.Status;
@@ -60,7 +61,12 @@ public final class Transition {
    * @param arrival the timestamp for values without one
    */
   public record Circumstances(
-      boolean queued, boolean fixedAliases, boolean full, long nowMs, LongSupplier arrival) {}
+      boolean queued,
+      boolean fixedAliases,
+      boolean full,
+      long nowMs,
+      LongSupplier arrival,
+      TimePrecision precision) {}
 
   /**
    * The result. Parts of the state that have not changed are the same objects as before.
@@ -234,6 +240,7 @@ public final class Transition {
     } else {
       advance(payload.seq());
     }
+    boolean isRebirth = births.containsKey(device);
     Birth previous = births.getOrDefault(device, Birth.UNKNOWN);
     Birth birth = definitions(payload, previous);
     if (circumstances.full() && birth.heapBytes() > previous.heapBytes()) {
@@ -245,7 +252,7 @@ public final class Transition {
       unbroken = Stream.concat(unbroken.stream(), Stream.of(device)).collect(Collectors.toSet());
       release(previous, birth, payload.timeMs());
       endOmitted(payload, previous, birth);
-      if (!birth.equals(previous) || !births.containsKey(device)) {
+      if (!birth.equals(previous) || !isRebirth) {
         Map<String, Birth> all = new HashMap<>(births);
         all.put(device, birth);
         births = Collections.unmodifiableMap(all);
@@ -258,8 +265,30 @@ public final class Transition {
         points.addUnresolved(device, timed(metric));
       } else if (metric.stored()) {
         points.add(device, timed(metric), birth);
+        if (isRebirth) {
+          restateReturned(payload, metric, previous, birth);
+        }
       }
     }
+  }
+
+  /**
+   * The timestamp of a metric can be that of its last change, which precedes the mark of its end.
+   */
+  private void restateReturned(
+      SparkplugPayload payload, Metric metric, Birth previous, Birth birth) {
+    if (!previous.datatypes().containsKey(birth.nameOf(metric) + metric.member())
+        && !metric.historical()
+        && timed(metric).time() < sentAt(payload)) {
+      points.add(device, metric.at(sentAt(payload)), birth);
+    }
+  }
+
+  /** Marks and values are in the right order only if they follow the same clock. */
+  private long sentAt(SparkplugPayload payload) {
+    return payload.timeMs() == Metric.NO_TIME
+        ? circumstances.arrival().getAsLong()
+        : circumstances.precision().fromMs(payload.timeMs());
   }
 
   /** Without a mark, the last value of a metric that is gone would hold forever. */
@@ -269,7 +298,7 @@ public final class Transition {
       previous.datatypes().keySet().stream()
           .filter(name -> !birth.datatypes().containsKey(name))
           .sorted()
-          .forEach(name -> points.addEnd(device, name, circumstances.arrival().getAsLong()));
+          .forEach(name -> points.addEnd(device, name, sentAt(payload)));
     }
   }
 

@@ -2,6 +2,7 @@ package io.sluice.datanode.mqtt.sparkplug.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.value.Quality;
 import io.sluice.datanode.mqtt.sparkplug.core.EdgeNode.Status;
 import java.util.ArrayList;
@@ -28,7 +29,8 @@ class TransitionTest {
   private long sentMs = 1;
 
   private Transition.Circumstances circumstances() {
-    return new Transition.Circumstances(queued, fixed, full, nowMs, () -> 99);
+    return new Transition.Circumstances(
+        queued, fixed, full, nowMs, () -> 99, TimePrecision.MILLISECOND);
   }
 
   /** Returns the topic of a message such as NDATA or DDATA/pump. */
