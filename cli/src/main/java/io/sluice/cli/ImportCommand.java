@@ -5,6 +5,7 @@ import io.sluice.cli.load.ImportResult;
 import io.sluice.cli.load.ImportStoppedException;
 import io.sluice.cli.load.layout.BadLayoutException;
 import io.sluice.cli.load.layout.ImportOptions;
+import io.sluice.cli.load.layout.QualityOptions;
 import io.sluice.cli.load.layout.TimeOptions;
 import io.sluice.cli.server.RefusedException;
 import io.sluice.cli.server.SeriesCatalog;
@@ -165,6 +166,20 @@ final class ImportCommand implements Callable<Integer> {
   private String series;
 
   @Option(
+      names = "--quality",
+      paramLabel = "COLUMN[=VALUES]",
+      description =
+          "A column with the quality of all values, or of those in the column VALUES. May be"
+              + " repeated.")
+  private List<String> qualities = new ArrayList<>();
+
+  @Option(
+      names = "--good-quality",
+      paramLabel = "CODE",
+      description = "The number or word of a good quality, such as 192 or 0 (default: detected).")
+  private String goodQuality;
+
+  @Option(
       names = "--node",
       paramLabel = "COLUMN",
       description = "A column whose fields become part of the device's path. May be repeated.")
@@ -310,7 +325,8 @@ final class ImportCommand implements Callable<Integer> {
         columnTypes,
         series,
         nodes,
-        skip);
+        skip,
+        new QualityOptions(qualities, goodQuality));
   }
 
   private TimeOptions timeOptions(TimeText times) {

@@ -27,6 +27,7 @@ record DevicePlan(String device, boolean exists, boolean aligned, List<Value> va
    * @param mark before the fraction of its numbers
    * @param guarded whether its texts are {@link io.sluice.common.value.SpreadsheetText}
    * @param inferred whether the series is new, and its type follows from the values
+   * @param quality null unless it is a quality
    */
   record Value(
       int field,
@@ -36,7 +37,8 @@ record DevicePlan(String device, boolean exists, boolean aligned, List<Value> va
       DecimalMark mark,
       Radix radix,
       boolean guarded,
-      boolean inferred) {}
+      boolean inferred,
+      CsvLayout.Qualities quality) {}
 
   /**
    * Plans a device: a series that exists keeps its type, another gets the column's. A column
@@ -73,7 +75,8 @@ record DevicePlan(String device, boolean exists, boolean aligned, List<Value> va
                   look.mark(i),
                   look.radix(i, place, type),
                   column.guarded(),
-                  look.isInferred(i) && !existingTypes.containsKey(SeriesPath.nodeNames(path))));
+                  look.isInferred(i) && !existingTypes.containsKey(SeriesPath.nodeNames(path)),
+                  column.quality()));
         }
       }
     }

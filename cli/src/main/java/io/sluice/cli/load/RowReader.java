@@ -7,6 +7,7 @@ import io.sluice.cli.load.layout.CsvLayout;
 import io.sluice.cli.load.layout.FileSample;
 import io.sluice.cli.load.layout.ImportOptions;
 import io.sluice.cli.load.layout.LinePaths;
+import io.sluice.cli.load.layout.QualityCodes;
 import io.sluice.cli.server.RefusedException;
 import io.sluice.cli.server.SeriesCatalog;
 import io.sluice.cli.server.UnreachableException;
@@ -19,8 +20,10 @@ import io.sluice.cli.value.TimeReading;
 import io.sluice.cli.value.TimeText;
 import io.sluice.cli.value.ValueText;
 import io.sluice.common.value.Conversions;
+import io.sluice.common.value.Quality;
 import io.sluice.common.value.SpreadsheetText;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -222,7 +225,7 @@ final class RowReader {
     return target;
   }
 
-  /** The column Quality of the tag A has the same series as a tag that is named A.Quality. */
+  /** The column Unit of the tag A has the same series as a tag that is named A.Unit. */
   private void claimSeries(DevicePlan plan) throws BadValueException {
     List<List<String>> claimed = new ArrayList<>();
     for (DevicePlan.Value value : plan.values()) {
@@ -263,13 +266,18 @@ final class RowReader {
       List<CsvField> fields, DevicePlan plan, List<LeftOut> leftOut, List<String> missing) {
     Object[] values = new Object[plan.values().size()];
     boolean any = false;
+    BitSet stored = new BitSet();
     for (int i = 0; i < values.length; i++) {
       DevicePlan.Value value = plan.values().get(i);
       CsvField field = CsvLayout.field(fields, value.field());
       if (!isMissing(field, value.type())) {
         try {
-          values[i] = value(field.text(), value, options.times());
-          any = true;
+          values[i] =
+              value.quality() == null
+                  ? value(field.text(), value, options.times())
+                  : quality(fields, value, stored);
+          stored.set(value.field());
+          any |= values[i] != null;
         } catch (BadValueException e) {
           if (ValueText.isPlaceholder(field.text())) {
             missing.add(value.title());
@@ -289,6 +297,26 @@ final class RowReader {
       }
     }
     return any ? values : null;
+  }
+
+  /**
+   * Returns a quality, or null if it says nothing. Without a value, it cannot be good.
+   *
+   * @param stored the fields whose values are stored
+   */
+  private Object quality(List<CsvField> fields, DevicePlan.Value value, BitSet stored)
+      throws BadValueException {
+    String text = fields.get(value.field()).text();
+    CsvLayout.Qualities kind = value.quality();
+    int code = kind.areTranslated() ? look.qualities().read(text) : QualityCodes.readStored(text);
+    if (kind.areTranslated() && !stored.get(kind.valueField()) && !Quality.isUnknown(code)) {
+      // In a line that several series share, an empty field only means that one has not changed.
+      if (kind.shared() && CsvLayout.field(fields, kind.valueField()).text().isBlank()) {
+        return null;
+      }
+      code = Quality.BAD;
+    }
+    return ValueText.read(Integer.toString(code), value.type(), options.times());
   }
 
   private Object value(String text, DevicePlan.Value value, TimeText times)

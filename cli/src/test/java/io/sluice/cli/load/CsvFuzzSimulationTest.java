@@ -10,6 +10,7 @@ import io.sluice.cli.csv.CsvRecord;
 import io.sluice.cli.csv.TextFile;
 import io.sluice.cli.load.layout.BadLayoutException;
 import io.sluice.cli.load.layout.ImportOptions;
+import io.sluice.cli.load.layout.QualityOptions;
 import io.sluice.cli.load.layout.TimeOptions;
 import io.sluice.cli.server.SeriesCatalog;
 import io.sluice.cli.value.TimeText;
@@ -199,7 +200,8 @@ class CsvFuzzSimulationTest {
             Map.of(),
             null,
             List.of(),
-            List.of());
+            List.of(),
+            QualityOptions.NONE);
     var run = new Run();
     SeriesCatalog empty = device -> new SeriesCatalog.Device(Map.of(), false);
     run.result = new CsvImport(file(bytes), options, empty, null, run::write, run).run();

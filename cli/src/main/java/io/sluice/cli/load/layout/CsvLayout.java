@@ -12,7 +12,7 @@ import org.apache.tsfile.enums.TSDataType;
  * @param device the field that names the device
  * @param nodes fields that name nodes below the device of the options
  * @param series the field that names the series
- * @param columns the values' columns in the order of the fields
+ * @param columns where lines name their series, the first has its values
  * @param width fields that the header names; what stands behind them must be blank
  * @param widthMin fields that a line must have
  * @param hasHeader whether the first record names the columns and holds no data
@@ -39,6 +39,7 @@ public record CsvLayout(
    *     name, empty for the value itself
    * @param declared the type the header gives, or null
    * @param guarded whether its texts are {@link io.sluice.common.value.SpreadsheetText}
+   * @param quality null unless it holds qualities
    */
   public record Column(
       int field,
@@ -46,7 +47,25 @@ public record CsvLayout(
       String device,
       String measurement,
       TSDataType declared,
-      boolean guarded) {}
+      boolean guarded,
+      Qualities quality) {
+    /** Returns a column that has qualities, under another measurement. */
+    Column asQuality(int at, String otherTitle, String otherMeasurement, Qualities kind) {
+      return new Column(at, otherTitle, device, otherMeasurement, TSDataType.INT32, false, kind);
+    }
+  }
+
+  /**
+   * What a column of qualities describes.
+   *
+   * @param valueField NONE for a column {@code NAME@quality}, whose numbers are stored as they are
+   * @param shared whether it describes other columns too
+   */
+  public record Qualities(int valueField, boolean shared) {
+    public boolean areTranslated() {
+      return valueField != NONE;
+    }
+  }
 
   /** Whether all devices stand in the header or the options. */
   public boolean devicesKnown() {

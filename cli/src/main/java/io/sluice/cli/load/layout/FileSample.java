@@ -39,6 +39,7 @@ public final class FileSample {
   private final List<DecimalMark> marks = new ArrayList<>();
   private final List<AssumedMark> assumed = new ArrayList<>();
   private final SkippedLines skipped;
+  private final QualityCodes qualities;
   private TimeInterpretation interpretation;
 
   public FileSample(TableStart start, CsvLayout layout, ImportOptions options)
@@ -47,6 +48,7 @@ public final class FileSample {
     this.layout = layout;
     this.options = options;
     this.skipped = new SkippedLines(start.head(), layout);
+    this.qualities = new QualityCodes(options.qualities().good());
     this.paths = new LinePaths(layout, options.into());
     layout.columns().forEach(column -> columns.add(new ColumnTypes()));
     Set<String> unknown = new HashSet<>(options.types().keySet());
@@ -69,9 +71,12 @@ public final class FileSample {
     }
     times.see(line, layout.timeText(fields));
     for (int i = 0; i < columns.size(); i++) {
-      CsvField field = CsvLayout.field(fields, layout.columns().get(i).field());
+      CsvLayout.Column column = layout.columns().get(i);
+      CsvField field = CsvLayout.field(fields, column.field());
       if (!field.text().isBlank() && !field.text().equals(options.nullText())) {
-        if (isQuotedText(field, fields)) {
+        if (column.quality() != null) {
+          seeQuality(line, column, field.text());
+        } else if (isQuotedText(field, fields)) {
           columns.get(i).seeText();
         } else {
           columns.get(i).see(line, field.text());
@@ -80,6 +85,12 @@ public final class FileSample {
           seeSeries(line, fields, field.text());
         }
       }
+    }
+  }
+
+  private void seeQuality(long line, CsvLayout.Column column, String text) {
+    if (column.quality().areTranslated()) {
+      qualities.see(line, column.title(), text);
     }
   }
 
@@ -115,6 +126,12 @@ public final class FileSample {
       skipped.requireZone(interpretation.zoneOfFile());
     }
     decideMarks();
+    qualities.decide();
+  }
+
+  /** Returns how the qualities are read. */
+  public QualityCodes qualities() {
+    return qualities;
   }
 
   private void decideMarks() throws BadLayoutException {

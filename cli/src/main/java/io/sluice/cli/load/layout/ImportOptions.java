@@ -41,4 +41,5 @@ public record ImportOptions(
     Map<String, TSDataType> types,
     String series,
     List<String> nodes,
-    List<String> skip) {}
+    List<String> skip,
+    QualityOptions qualities) {}

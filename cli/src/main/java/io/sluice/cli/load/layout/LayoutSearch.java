@@ -5,6 +5,7 @@ import static io.sluice.cli.load.layout.CsvLayout.NONE;
 import io.sluice.cli.value.BadValueException;
 import io.sluice.cli.value.SeriesPath;
 import io.sluice.cli.value.ValueText;
+import io.sluice.common.value.Quality;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -106,6 +107,14 @@ public final class LayoutSearch {
     int device = series == NONE && nodes.isEmpty() ? device() : NONE;
     taken.add(device);
     List<Integer> values = values();
+    var search = new QualityColumns(sample, options, List.copyOf(values));
+    Map<Integer, Integer> qualities = series == NONE ? search.ofHeader() : search.ofLines();
+    values.removeAll(Set.copyOf(qualities.values()));
+    if (values.isEmpty()) {
+      throw new BadLayoutException("no column with values");
+    } else if (series != NONE) {
+      values.add(0, values.remove(values.indexOf(sample.valuesAmong(values))));
+    }
     boolean seriesInHeader =
         device == NONE && values.stream().allMatch(i -> titles.get(i).startsWith("root."));
     requireDevice(device != NONE || seriesInHeader);
@@ -113,12 +122,39 @@ public final class LayoutSearch {
     for (int i : values) {
       columns.add(series == NONE ? column(i, seriesInHeader) : seriesColumn(i, columns.isEmpty()));
     }
+    addQualities(columns, qualities);
     int needed =
         Stream.of(time.fields(), nodes, List.of(device, series, values.get(0)))
             .flatMap(List::stream)
             .reduce(0, Math::max);
     int widthMin = widthMin(needed + 1);
     return new CsvLayout(time, device, nodes, series, columns, width(), widthMin, true, remarks);
+  }
+
+  /** Each column of qualities follows all values, so that a line's values are read first. */
+  private void addQualities(List<CsvLayout.Column> columns, Map<Integer, Integer> qualities) {
+    boolean shared = Set.copyOf(qualities.values()).size() < qualities.size();
+    for (int i = 0, count = columns.size(); i < count; i++) {
+      CsvLayout.Column column = columns.get(i);
+      Integer field = qualities.get(column.field());
+      if (field != null) {
+        columns.add(
+            column.asQuality(
+                field,
+                titles.get(field),
+                Quality.measurementOf(column.measurement()),
+                new CsvLayout.Qualities(column.field(), shared)));
+      } else if (Titles.isStoredQuality(column.title())
+          && !options.types().containsKey(column.title())) {
+        columns.set(
+            i,
+            column.asQuality(
+                column.field(),
+                column.title(),
+                column.measurement(),
+                new CsvLayout.Qualities(NONE, /* shared= */ false)));
+      }
+    }
   }
 
   /** A column of row numbers that has a name is a series like any other. */
@@ -155,7 +191,7 @@ public final class LayoutSearch {
     List<CsvLayout.Column> columns = new ArrayList<>();
     for (int i : values) {
       String name = values.size() == 1 ? "value" : "value" + (columns.size() + 1);
-      columns.add(new CsvLayout.Column(i, name, options.into(), name, null, false));
+      columns.add(new CsvLayout.Column(i, name, options.into(), name, null, false, null));
     }
     int width = titles.size();
     return new CsvLayout(time, NONE, List.of(), NONE, columns, width, width, false, remarks);
@@ -265,22 +301,23 @@ public final class LayoutSearch {
     }
     if (!isSeries) {
       return new CsvLayout.Column(
-          field, title, options.into(), SeriesPath.node(name), declared, guarded);
+          field, title, options.into(), SeriesPath.node(name), declared, guarded, null);
     }
     SeriesPath series =
         SeriesPath.parse(name).orElseThrow(() -> new BadLayoutException("not a series: " + title));
     return new CsvLayout.Column(
-        field, title, series.device(), series.measurement(), declared, guarded);
+        field, title, series.device(), series.measurement(), declared, guarded, null);
   }
 
-  /** The first column is the series itself; others, such as a quality, are series beside it. */
+  /** The first column is the series itself; others, such as a unit, are series beside it. */
   private CsvLayout.Column seriesColumn(int field, boolean first) {
     String title = titles.get(field);
     TSDataType declared =
         field < start.head().datatypes().size()
             ? INFLUX_TYPES.get(start.head().datatypes().get(field).text())
             : null;
-    return new CsvLayout.Column(field, title, null, first ? "" : "." + title, declared, false);
+    return new CsvLayout.Column(
+        field, title, null, first ? "" : "." + title, declared, false, null);
   }
 
   private void requireDevice(boolean inFile) throws BadLayoutException {

@@ -4,6 +4,7 @@ import io.sluice.cli.csv.CsvField;
 import io.sluice.cli.value.BadValueException;
 import io.sluice.cli.value.SeriesPath;
 import io.sluice.cli.value.ValueText;
+import io.sluice.common.value.Quality;
 import java.util.List;
 
 /**
@@ -57,8 +58,11 @@ public record LinePaths(CsvLayout layout, String into) {
 
   /** The measurement of a column at this place. */
   public static String measurement(Place place, CsvLayout.Column column) {
-    return place.series() == null
-        ? column.measurement()
+    if (place.series() == null) {
+      return column.measurement();
+    }
+    return column.measurement().equals(Quality.SUFFIX)
+        ? Quality.measurementOf(SeriesPath.node(place.series()))
         : SeriesPath.node(place.series() + column.measurement());
   }
 }

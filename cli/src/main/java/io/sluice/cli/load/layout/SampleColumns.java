@@ -1,6 +1,7 @@
 package io.sluice.cli.load.layout;
 
 import io.sluice.cli.csv.CsvField;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -44,6 +45,20 @@ record SampleColumns(List<String> titles, List<List<CsvField>> rows) {
             .filter(i -> numbers.get(i) == numbers.get(i - 1) + 1)
             .count();
     return numbers.size() * 2 > values(field).size() && steps * 2 >= numbers.size() - 1;
+  }
+
+  /** Returns the one of some columns that has the values of the series that each line names. */
+  int valuesAmong(List<Integer> fields) {
+    return fields.stream()
+        .filter(field -> Titles.isValue(titles.get(field)))
+        .findFirst()
+        .orElse(fields.get(0));
+  }
+
+  /** Returns the title of a column, or its number if the title is not unique. */
+  String optionFor(int field) {
+    String title = titles.get(field);
+    return Collections.frequency(titles, title) == 1 ? title : Integer.toString(field + 1);
   }
 
   /** Returns the column with this title, or with this number counted from 1. */

@@ -1,6 +1,7 @@
 package io.sluice.cli.load.layout;
 
 import io.sluice.cli.value.DateForm;
+import io.sluice.common.value.Quality;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -111,6 +112,16 @@ final class Titles {
 
   static boolean isValue(String title) {
     return VALUES.contains(plain(title));
+  }
+
+  /** WinCC's title for its qualities, of which 1 is good. */
+  static boolean isValidity(String title) {
+    return plain(title).equals("validity");
+  }
+
+  /** Whether a title without a type is the name under which Sluice stores qualities. */
+  static boolean isStoredQuality(String title) {
+    return !Quality.subjectOf(title.strip()).isEmpty();
   }
 
   private static boolean hasWord(String title, String alternatives) {

@@ -130,7 +130,7 @@ class LayoutSearchTest {
     assertThat(layout.series()).isZero();
     assertThat(layout.columns())
         .extracting(CsvLayout.Column::measurement)
-        .containsExactly("", ".Quality");
+        .containsExactly("", "@quality");
   }
 
   @Test

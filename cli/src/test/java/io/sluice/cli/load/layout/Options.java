@@ -24,6 +24,7 @@ final class Options {
         Map.of(),
         null,
         List.of(),
-        List.of());
+        List.of(),
+        QualityOptions.NONE);
   }
 }
