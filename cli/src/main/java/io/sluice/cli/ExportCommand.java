@@ -19,11 +19,13 @@ import io.sluice.cli.statement.StatementText;
 import io.sluice.cli.time.ElapsedClock;
 import io.sluice.cli.value.TimeText;
 import io.sluice.common.time.TimePrecision;
+import io.sluice.common.value.Quality;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -97,6 +99,13 @@ final class ExportCommand implements Callable<Integer> {
       description = "For spreadsheets: values such as =1+1 remain text there and after an import.")
   private boolean forSpreadsheets;
 
+  @Option(
+      names = "--no-gaps",
+      description =
+          "Write only the rows of the query, without the qualities, the @online series and the"
+              + " values at the start of the range that HOLD needs.")
+  private boolean noGaps;
+
   @Override
   public Integer call() {
     ServerAddress address = cli.address();
@@ -110,7 +119,8 @@ final class ExportCommand implements Callable<Integer> {
           .err()
           .println("WARN: the file is plain " + format + " despite its extension. See --format.");
     }
-    try (ServerConnection connection = ServerConnection.open(address)) {
+    Map<String, String> settings = noGaps ? Map.of() : Map.of(Quality.EXPORT_OPTION, "true");
+    try (ServerConnection connection = ServerConnection.open(address, settings)) {
       Answer answer = connection.execute(statement, address.zone());
       if (!(answer instanceof Answer.Rows withRows)) {
         return failed("the statement was executed, but it returns no rows to export");

@@ -71,6 +71,14 @@ public final class ServerConnection implements AutoCloseable {
    */
   public static ServerConnection open(ServerAddress address)
       throws RefusedException, UnreachableException {
+    return open(address, Map.of());
+  }
+
+  /**
+   * The same with further settings of the session. A server ignores those that it does not know.
+   */
+  public static ServerConnection open(ServerAddress address, Map<String, String> settings)
+      throws RefusedException, UnreachableException {
     TTransport transport = null;
     String doubt = "";
     try {
@@ -84,7 +92,7 @@ public final class ServerConnection implements AutoCloseable {
           "; is this a client port (dn_rpc_port)"
               + (address.trust() == null ? " without TLS?" : "?");
       IClientRPCService.Iface client = new IClientRPCService.Client(new TBinaryProtocol(transport));
-      Greeting done = greet(client, address);
+      Greeting done = greet(client, address, settings);
       socket.setTimeout(NO_TIMEOUT_MS);
       return new ServerConnection(address, transport, client, done);
     } catch (TException | IOException | IllegalArgumentException e) {
@@ -109,7 +117,8 @@ public final class ServerConnection implements AutoCloseable {
         : new TSocket(address.trust().connect(address.host(), address.port(), timeoutMs));
   }
 
-  private static Greeting greet(IClientRPCService.Iface client, ServerAddress address)
+  private static Greeting greet(
+      IClientRPCService.Iface client, ServerAddress address, Map<String, String> settings)
       throws TException, RefusedException {
     TSOpenSessionReq hello =
         new TSOpenSessionReq(
@@ -117,6 +126,7 @@ public final class ServerConnection implements AutoCloseable {
     hello.setPassword(address.password());
     hello.putToConfiguration("version", "V_1_0");
     hello.putToConfiguration("sql_dialect", "tree");
+    settings.forEach(hello::putToConfiguration);
     TSOpenSessionResp welcome = client.openSession(hello);
     if (welcome.getStatus().getCode() == TSStatusCode.WRONG_LOGIN_PASSWORD.getStatusCode()
         && address.password().equals(ServerAddress.DEFAULT_PASSWORD)) {

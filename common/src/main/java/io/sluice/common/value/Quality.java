@@ -16,6 +16,9 @@ public final class Quality {
   /** Follows the name of a series in the name of its qualities. */
   public static final String SUFFIX = "@quality";
 
+  /** The key of a login's configuration that adds these series to the results of queries. */
+  public static final String EXPORT_OPTION = "sluice_export_gaps";
+
   public static final int BAD = 0;
   public static final int UNCERTAIN = 64;
   public static final int GOOD = 192;

@@ -73,6 +73,7 @@ public final class Session implements AutoCloseable {
   private final SessionSchema schema;
   private ZoneId zone;
   private boolean passwordSent = true;
+  private boolean exports;
   private boolean closed;
 
   /** Grants the parts of a session access to data. */
@@ -143,6 +144,11 @@ public final class Session implements AutoCloseable {
    */
   public void markResumed() {
     passwordSent = false;
+  }
+
+  /** Lets the series of each following SELECT take their gaps along, as an export needs it. */
+  public void markExporting() {
+    exports = true;
   }
 
   /**
@@ -219,7 +225,8 @@ public final class Session implements AutoCloseable {
         this::setZone,
         cause -> rejections.record("LOAD", 1, WriteOutcome.refused(cause)),
         audit,
-        passwordSent);
+        passwordSent,
+        exports);
   }
 
   private StatementResult plan(String sql, StatementContext context) throws StatusException {

@@ -13,6 +13,7 @@ import java.util.function.Consumer;
  * @param zoneChanges told when a batch sets the session's zone
  * @param lateFailures told when a write fails after its statement has returned
  * @param passwordSent false if the client has sent only the token of an earlier login
+ * @param exports whether the series of a SELECT take their gaps along
  */
 public record StatementContext(
     Account account,
@@ -20,7 +21,8 @@ public record StatementContext(
     Consumer<ZoneId> zoneChanges,
     Consumer<StatusException> lateFailures,
     AuditLog audit,
-    boolean passwordSent) {
+    boolean passwordSent,
+    boolean exports) {
   /** Creates the context of a statement that has no session. */
   public StatementContext(String user, ZoneId zone) {
     this(
@@ -29,13 +31,15 @@ public record StatementContext(
         changed -> {},
         failure -> {},
         new AuditLog(user, "this node"),
-        true);
+        true,
+        /* exports= */ false);
   }
 
   /** Changes the session's zone, and returns the context for the following statements. */
   StatementContext changeZone(ZoneId next) {
     zoneChanges.accept(next);
-    return new StatementContext(account, next, zoneChanges, lateFailures, audit, passwordSent);
+    return new StatementContext(
+        account, next, zoneChanges, lateFailures, audit, passwordSent, exports);
   }
 
   /** Returns the name of the session's user. */

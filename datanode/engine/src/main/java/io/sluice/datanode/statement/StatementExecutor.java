@@ -326,7 +326,8 @@ public final class StatementExecutor {
       return new StatementResult.Done(insert.note());
     }
     if (statement instanceof Select select) {
-      return notes(view, context).select(select, sql);
+      StatementResult result = notes(view, context).select(select, sql);
+      return context.exports() ? view.queries().exported(select, result, clock.now()) : result;
     }
     if (statement instanceof Explain explain) {
       return view.queries().explain(explain, context.zone());

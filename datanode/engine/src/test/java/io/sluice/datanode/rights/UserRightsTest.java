@@ -18,6 +18,7 @@ import io.sluice.common.rpc.UserInfo;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.result.PrintedTable;
 import io.sluice.datanode.result.StatementResult;
+import io.sluice.datanode.statement.AuditLog;
 import io.sluice.datanode.statement.FakeCluster;
 import io.sluice.datanode.statement.StatementContext;
 import io.sluice.datanode.statement.StatementExecutor;
@@ -58,6 +59,29 @@ class UserRightsTest {
     StatusException refusal = catchThrowableOfType(StatusException.class, () -> as("ann", sql));
     assertThat(refusal).as(sql).isNotNull();
     return refusal.code() + ": " + refusal.getMessage();
+  }
+
+  @Test
+  void anExportDoesNotRevealGapSeriesThatItsUserMayNotRead() throws Exception {
+    as("root", "INSERT INTO root.a(time, @online) VALUES (1, true)");
+    cluster.grant("ann", "root.a.d.**", READ_TIMESERIES);
+    var context =
+        new StatementContext(
+            Account.named("ann"),
+            ZoneOffset.UTC,
+            zone -> {},
+            failure -> {},
+            new AuditLog("ann", "this node"),
+            /* passwordSent= */ true,
+            /* exports= */ true);
+    String sql = "SELECT s FROM root.a.d";
+
+    assertThat(catchThrowableOfType(StatusException.class, () -> executor.execute(sql, context)))
+        .hasMessageContaining("--no-gaps");
+
+    cluster.grant("ann", "root.a.**", READ_TIMESERIES);
+    assertThat(PrintedTable.of((StatementResult.Rows) executor.execute(sql, context)))
+        .contains("root.a.@online");
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.expression.ColumnExpression;
 import io.sluice.datanode.query.held.Reporting;
 import io.sluice.datanode.query.plan.ColumnOrder;
+import io.sluice.datanode.query.plan.ExportPlan;
 import io.sluice.datanode.query.plan.ExpressionCompiler;
 import io.sluice.datanode.query.plan.QueryContext;
 import io.sluice.datanode.query.plan.ReportingLookup;
@@ -24,6 +25,7 @@ import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.sql.statement.Explain;
 import io.sluice.sql.statement.Select;
 import io.sluice.storage.read.RowBlocks;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -77,6 +79,21 @@ public final class Queries {
     return select.groupBy().tags().isEmpty()
         ? selected(select, series, context).rows()
         : new ByTags(resolved(select), series, context).rows();
+  }
+
+  /** Returns the result of a SELECT as an export needs it, and takes over its rows. */
+  public StatementResult exported(Select select, StatementResult result, Instant now)
+      throws StatusException {
+    if (!(result instanceof StatementResult.Rows rows) || !ExportPlan.listsSeries(select)) {
+      return result;
+    }
+    try {
+      return new ExportPlan(select, seriesOf(select), unrestricted)
+          .replace(rows, regions.precision().timestamp(now));
+    } catch (StatusException | RuntimeException e) {
+      rows.blocks().close();
+      throw e;
+    }
   }
 
   /**

@@ -45,6 +45,9 @@ public final class QueriedCluster implements AutoCloseable {
   private final Queries queries;
   ZoneId zone = ZoneOffset.UTC;
 
+  /** Whether the series of a query take their gaps along. */
+  boolean exports;
+
   public QueriedCluster() {
     this(Path.of("none"));
   }
@@ -67,11 +70,15 @@ public final class QueriedCluster implements AutoCloseable {
       throw new StatusException(e.code(), e.getMessage(), e);
     }
     if (statement instanceof Select select) {
-      return new QueryNotes(
-              queries,
-              new TimeBase(zone, TimePrecision.MILLISECOND),
-              Instant.ofEpochMilli(FakeDatabases.NOW_MS))
-          .select(select, sql);
+      StatementResult result =
+          new QueryNotes(
+                  queries,
+                  new TimeBase(zone, TimePrecision.MILLISECOND),
+                  Instant.ofEpochMilli(FakeDatabases.NOW_MS))
+              .select(select, sql);
+      return exports
+          ? queries.exported(select, result, Instant.ofEpochMilli(FakeDatabases.NOW_MS))
+          : result;
     }
     if (statement instanceof Explain explain) {
       return queries.explain(explain, zone);

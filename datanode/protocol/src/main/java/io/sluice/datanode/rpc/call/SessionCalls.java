@@ -3,6 +3,7 @@ package io.sluice.datanode.rpc.call;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimePrecision;
+import io.sluice.common.value.Quality;
 import io.sluice.datanode.statement.cluster.ServerVersion;
 import java.time.DateTimeException;
 import java.time.ZoneId;
@@ -63,6 +64,9 @@ final class SessionCalls {
     session.open(
         login.logIn(request.username, request.password, connection.address(), zone),
         dialect != null);
+    if (wishes.containsKey(Quality.EXPORT_OPTION)) {
+      session.current().markExporting();
+    }
     TSOpenSessionResp answer = opened(Answers.success());
     answer.setSessionId(session.id());
     answer.setConfiguration(Map.of("timestamp_precision", precision.get().word()));

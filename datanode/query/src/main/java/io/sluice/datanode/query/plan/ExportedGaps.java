@@ -1,0 +1,197 @@
+package io.sluice.datanode.query.plan;
+
+import io.sluice.common.path.PathPattern;
+import io.sluice.common.status.StatusCode;
+import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeRange;
+import io.sluice.common.value.Quality;
+import io.sluice.common.value.QualityMarks;
+import io.sluice.datanode.query.expression.Order;
+import io.sluice.datanode.query.plan.SelectedSeries.Found;
+import io.sluice.datanode.routing.ClusterRegions;
+import io.sluice.storage.point.Boundary;
+import io.sluice.storage.point.SeriesKey;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Completes the series of an export, so that a copy has the same held values within the range and
+ * none after it. Used once.
+ */
+final class ExportedGaps {
+  private final ClusterRegions unrestricted;
+  private final StoredBoundaries boundaries;
+  private final TimeRange times;
+
+  /** Keyed by the names under which they are exported, which can be aliases. */
+  private final Map<SeriesKey, ExportedSeries> exported = new LinkedHashMap<>();
+
+  /** The selected series that have gap series, by the same names. */
+  private final Map<SeriesKey, Found> held = new LinkedHashMap<>();
+
+  ExportedGaps(ClusterRegions unrestricted, Map<SeriesKey, Found> selected, TimeRange times)
+      throws StatusException {
+    this.unrestricted = unrestricted;
+    this.boundaries = new StoredBoundaries(unrestricted, List.copyOf(selected.values()));
+    this.times = times;
+    selected.forEach(
+        (name, one) -> {
+          exported.put(name, new ExportedSeries(one));
+          if (boundaries.holdsValues(one)) {
+            held.put(name, one);
+          }
+        });
+  }
+
+  boolean hasGapSeries() {
+    return !held.isEmpty();
+  }
+
+  /**
+   * Returns the selected series, followed by their gap series.
+   *
+   * @throws StatusException 803 if a gap series is not in the regions that the user may read
+   */
+  Map<SeriesKey, ExportedSeries> complete(ClusterRegions allowed, long now) throws StatusException {
+    addGapSeries(allowed);
+    Map<SeriesKey, Long> horizons = boundaries.horizons(List.copyOf(held.values()));
+    Set<Long> sequenceEnds = continueSources();
+    List<SeriesKey> begun = new ArrayList<>();
+    Map<Long, List<SeriesKey>> byEnd = new HashMap<>();
+    held.forEach(
+        (name, one) -> {
+          long horizon = horizons.get(one.key());
+          if (horizon >= times.first() && times.first() <= now) {
+            begun.add(name);
+          }
+          // An exported @sequence sets its horizon in the copy too.
+          long end =
+              sequenceEnds.contains(horizon) ? times.last() : Math.min(horizon, times.last());
+          if (end < Math.min(now, times.last()) && qualitiesOf(name) != null) {
+            qualitiesOf(name).horizon = end;
+            qualitiesOf(name).subject = one;
+          }
+          if (end < now && end >= times.first()) {
+            byEnd.computeIfAbsent(end, first -> new ArrayList<>()).add(name);
+          }
+        });
+    if (times.first() != Long.MIN_VALUE) {
+      addAt(times.first(), begun, state -> state.boundary().repeat(state.offline()));
+    }
+    for (Map.Entry<Long, List<SeriesKey>> end : byEnd.entrySet()) {
+      addAt(
+          end.getKey() + 1,
+          end.getValue(),
+          state -> state.boundary().holds() ? List.of(state.boundary().end()) : List.of());
+    }
+    return exported;
+  }
+
+  private void addGapSeries(ClusterRegions allowed) throws StatusException {
+    var gaps = new GapSeries(unrestricted, List.copyOf(held.values()));
+    Map<SeriesKey, SeriesKey> describes = new LinkedHashMap<>();
+    held.forEach(
+        (name, one) -> {
+          GapSeries.Of its = gaps.of(one);
+          its.quality().ifPresent(found -> add(qualityName(name), found));
+          its.online().forEach(found -> add(found.key(), found));
+          its.scanned().forEach(found -> describes.putIfAbsent(found.key(), name));
+        });
+    List<PathPattern> paths =
+        describes.keySet().stream().map(key -> PathPattern.parse(key.path())).toList();
+    if (!paths.isEmpty()) {
+      SelectedSeries.matching(allowed, paths).forEach(found -> describes.remove(found.key()));
+    }
+    if (!describes.isEmpty()) {
+      throw new StatusException(
+          StatusCode.NO_PERMISSION,
+          ("Cannot export the gaps of %s, because you may not read its @quality or an @online above it."
+                  + " Ask for that privilege, or export only the points with --no-gaps.")
+              .formatted(describes.values().iterator().next().path()));
+    }
+  }
+
+  private void add(SeriesKey name, Found series) {
+    exported.putIfAbsent(name, new ExportedSeries(series));
+  }
+
+  /**
+   * Begins each {@code @online} with its state, and lets each {@code @sequence} reach the end of
+   * the range if it does so here. Returns the times at which the others end within the range.
+   */
+  private Set<Long> continueSources() throws StatusException {
+    List<Found> online = named(Quality.ONLINE);
+    if (times.first() != Long.MIN_VALUE) {
+      StoredBoundaries.lastPoints(
+              unrestricted, online, new TimeRange(Long.MIN_VALUE, times.first()))
+          .forEach((key, last) -> exported.get(key).added.put(times.first(), last.value()));
+    }
+    List<Found> sequences = named(Quality.SEQUENCE);
+    Map<SeriesKey, Boundary.Point> ends =
+        StoredBoundaries.lastPoints(unrestricted, sequences, TimeRange.ALL);
+    StoredBoundaries.lastPoints(unrestricted, sequences, times)
+        .forEach(
+            (key, last) -> {
+              if (ends.getOrDefault(key, last).time() > times.last()) {
+                exported.get(key).added.put(times.last(), last.value());
+              }
+            });
+    return ends.values().stream()
+        .map(Boundary.Point::time)
+        .filter(times::contains)
+        .collect(Collectors.toSet());
+  }
+
+  private List<Found> named(String measurement) {
+    return exported.entrySet().stream()
+        .filter(one -> one.getKey().measurement().equals(measurement))
+        .map(one -> one.getValue().stored)
+        .toList();
+  }
+
+  /** Decides the points of a series from its state at a boundary. */
+  @FunctionalInterface
+  private interface Rule {
+    List<Boundary.Write> writes(StoredBoundaries.State state);
+  }
+
+  private void addAt(long time, List<SeriesKey> names, Rule rule) throws StatusException {
+    List<StoredBoundaries.State> states =
+        boundaries.at(time, names.stream().map(held::get).toList());
+    for (int i = 0; i < names.size(); i++) {
+      for (Boundary.Write write : rule.writes(states.get(i))) {
+        ExportedSeries target =
+            write.isQuality() ? qualitiesOf(names.get(i)) : exported.get(names.get(i));
+        if (target != null) {
+          // Only the quality at the start can meet another point, which is the mark of the end.
+          target.added.merge(
+              write.time(),
+              write.value(),
+              (start, end) -> QualityMarks.add(((Number) start).doubleValue(), QualityMarks.LAST));
+        }
+      }
+    }
+  }
+
+  /**
+   * Returns the qualities of a series, or null if their name belongs to a series of another type.
+   */
+  private ExportedSeries qualitiesOf(SeriesKey name) {
+    if (boundaries
+        .qualitiesOf(held.get(name))
+        .filter(one -> !Order.numeric(one.type()))
+        .isPresent()) {
+      return null;
+    }
+    return exported.computeIfAbsent(qualityName(name), absent -> new ExportedSeries(null));
+  }
+
+  private static SeriesKey qualityName(SeriesKey name) {
+    return new SeriesKey(name.device(), Quality.measurementOf(name.measurement()));
+  }
+}

@@ -1,0 +1,30 @@
+package io.sluice.datanode.query.plan;
+
+import io.sluice.datanode.query.plan.SelectedSeries.Found;
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.tsfile.enums.TSDataType;
+
+/** One series of an export, with the points that it gets at the boundaries of the range. */
+final class ExportedSeries {
+  /** Null if it has only added points. */
+  final Found stored;
+
+  /** By timestamp. They replace stored points. */
+  final Map<Long, Object> added = new HashMap<>();
+
+  /** For qualities, the last time up to which their {@link #subject} is complete. */
+  long horizon = Long.MAX_VALUE;
+
+  /** Null unless there is a horizon. */
+  Found subject;
+
+  ExportedSeries(Found stored) {
+    this.stored = stored;
+  }
+
+  /** Only qualities can lack a stored series and have points. */
+  TSDataType type() {
+    return stored == null ? TSDataType.INT32 : stored.type();
+  }
+}
