@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
@@ -14,6 +15,7 @@ import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
+import software.amazon.awssdk.services.s3.endpoints.S3EndpointProvider;
 
 /** Creates clients from the standard AWS environment variables and files. */
 public final class S3Buckets implements ObjectStore.Buckets {
@@ -41,13 +43,21 @@ public final class S3Buckets implements ObjectStore.Buckets {
                 service -> service.chunkedEncodingEnabled(false).expectContinueEnabled(false))
             .httpClient(UrlConnectionHttpClient.create(StoreConnections.of(variables, address)))
             .overrideConfiguration(calls -> calls.apiCallAttemptTimeout(ATTEMPT_TIMEOUT));
+    var pathStyle = new AtomicBoolean(endpoint.isPresent());
     if (endpoint.isPresent()) {
-      client.endpointOverride(address).forcePathStyle(true).region(Region.US_EAST_1);
+      S3EndpointProvider standard = S3EndpointProvider.defaultProvider();
+      client
+          .endpointOverride(address)
+          .endpointProvider(
+              request ->
+                  standard.resolveEndpoint(
+                      request.toBuilder().forcePathStyle(pathStyle.get()).build()))
+          .region(Region.US_EAST_1);
     }
     variables.first("AWS_REGION", "AWS_DEFAULT_REGION").map(Region::of).ifPresent(client::region);
     client.credentialsProvider(credentials);
     try {
-      return new S3Store(client.build(), bucket, prefix);
+      return new S3Store(client.build(), pathStyle, bucket, prefix);
     } catch (SdkException e) {
       throw new IOException(
           "The region of the bucket is unknown. Set AWS_REGION, or AWS_ENDPOINT_URL for another store than AWS.",

@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.security.cert.CertificateException;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
@@ -37,14 +38,25 @@ final class S3Store implements ObjectStore {
   /** Some stores allow one write per key and second. The client's own pauses can be shorter. */
   private static final long WRITE_PAUSE_MS = 1_100;
 
+  /** How stores say that they need the name of the bucket in the host name. */
+  private static final Set<String> PATH_STYLE_REFUSED =
+      Set.of(
+          "SecondLevelDomainForbidden",
+          "PathStyleDomainForbidden",
+          "VirtualHostDomainRequired",
+          "InvalidPathAccess");
+
   private final S3Client client;
+  private final AtomicBoolean pathStyle;
   private final String bucket;
   private final String prefix;
 
   /** Whether the store has shown that it needs the ETag in If-Match without its quotes. */
   private volatile boolean omitsQuotes;
 
-  S3Store(S3Client client, String bucket, String prefix) {
+  /** Creates a store whose client puts the bucket into the path while {@code pathStyle} is true. */
+  S3Store(S3Client client, AtomicBoolean pathStyle, String bucket, String prefix) {
+    this.pathStyle = pathStyle;
     this.client = client;
     this.bucket = bucket;
     this.prefix = prefix;
@@ -55,12 +67,14 @@ final class S3Store implements ObjectStore {
       String names, Optional<String> page, ObjLongConsumer<String> visitor) throws IOException {
     try {
       ListObjectsV2Response answer =
-          client.listObjectsV2(
-              request ->
-                  request
-                      .bucket(bucket)
-                      .prefix(prefix + names)
-                      .continuationToken(page.orElse(null)));
+          addressed(
+              () ->
+                  client.listObjectsV2(
+                      request ->
+                          request
+                              .bucket(bucket)
+                              .prefix(prefix + names)
+                              .continuationToken(page.orElse(null))));
       Optional<String> next =
           Optional.ofNullable(answer.nextContinuationToken()).filter(token -> !token.isEmpty());
       // The client takes an answer without content for an empty listing.
@@ -85,8 +99,10 @@ final class S3Store implements ObjectStore {
   public Optional<Versioned> getVersioned(String name) throws IOException {
     try {
       return Optional.of(
-          client.getObject(
-              request -> request.bucket(bucket).key(prefix + name), S3Store::download));
+          addressed(
+              () ->
+                  client.getObject(
+                      request -> request.bucket(bucket).key(prefix + name), S3Store::download)));
     } catch (NoSuchKeyException e) {
       return Optional.empty();
     } catch (SdkException | UncheckedIOException e) {
@@ -160,8 +176,7 @@ final class S3Store implements ObjectStore {
       return Optional.ofNullable(upload(request, name, content));
     } catch (SdkException | UncheckedIOException e) {
       if (e instanceof S3Exception answer
-          && (CONDITION_FAILED.contains(answer.statusCode())
-              || "NoSuchKey".equals(answer.awsErrorDetails().errorCode()))) {
+          && (CONDITION_FAILED.contains(answer.statusCode()) || isMissingKey(answer))) {
         return Optional.empty();
       }
       throw failure("make a conditional write to", e);
@@ -182,14 +197,36 @@ final class S3Store implements ObjectStore {
     try {
       paced(() -> client.deleteObject(request -> request.bucket(bucket).key(prefix + name)));
     } catch (SdkException | UncheckedIOException e) {
-      throw failure("delete from", e);
+      // Unlike AWS, Google reports that the object is already gone.
+      if (!(e instanceof S3Exception answer && isMissingKey(answer))) {
+        throw failure("delete from", e);
+      }
     }
   }
 
-  private static <T> T paced(Supplier<T> write) throws InterruptedIOException {
+  private static boolean isMissingKey(S3Exception answer) {
+    return "NoSuchKey".equals(answer.awsErrorDetails().errorCode());
+  }
+
+  /** Makes a request. If the store refuses the bucket in its path, it moves to the host name. */
+  private <T> T addressed(Supplier<T> request) {
+    boolean inPath = pathStyle.get();
+    try {
+      return request.get();
+    } catch (S3Exception e) {
+      if (!inPath
+          || !PATH_STYLE_REFUSED.contains(String.valueOf(e.awsErrorDetails().errorCode()))) {
+        throw e;
+      }
+      pathStyle.set(false);
+      return request.get();
+    }
+  }
+
+  private <T> T paced(Supplier<T> write) throws InterruptedIOException {
     for (int attempt = 1; ; attempt++) {
       try {
-        return write.get();
+        return addressed(write);
       } catch (S3Exception e) {
         if (attempt == WRITE_ATTEMPTS_MAX || !TOO_FAST.contains(e.statusCode())) {
           throw e;

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
@@ -43,6 +44,8 @@ class S3StoreTest {
   private volatile boolean rejectsQuotes;
   private volatile boolean ignoresBareTags;
   private volatile boolean limitsWrites;
+  private volatile boolean refusesPathStyle;
+  private volatile boolean reportsMissingKeys;
   private volatile String proxyLogin = "";
 
   @BeforeEach
@@ -80,6 +83,31 @@ class S3StoreTest {
       assertThat(store.replace("catalog", current, new byte[] {1})).isEmpty();
     }
     assertThatThrownBy(this::prepare).hasMessageContaining("does not support conditional writes");
+  }
+
+  @Test
+  void theDeletionOfAMissingObjectSucceeds() throws IOException {
+    reportsMissingKeys = true;
+    try (ObjectStore store = open()) {
+      store.put("a", new byte[1]);
+      store.delete("a");
+      store.delete("a");
+    }
+    assertThat(objects).isEmpty();
+  }
+
+  /** The mock is also the proxy, so that no host name is resolved. */
+  @ParameterizedTest
+  @CsvSource({"false, /s3/acme/cloud/catalog", "true, /s3/cloud/catalog"})
+  void theBucketMovesToTheHostNameIfTheStoreNeedsThat(boolean refuses, String path)
+      throws IOException {
+    refusesPathStyle = refuses;
+    variables.put("HTTP_PROXY", "127.0.0.1:" + server.getAddress().getPort());
+    variables.put("AWS_ENDPOINT_URL", "http://store.invalid/s3");
+
+    prepare();
+
+    assertThat(objects).containsKey(path);
   }
 
   @Test
@@ -154,10 +182,16 @@ class S3StoreTest {
     if (!isLoggedIn(request)) {
       request.getResponseHeaders().set("Proxy-Authenticate", "Basic realm=\"proxy\"");
       status = 407;
+    } else if (refusesPathStyle && key.contains("/acme")) {
+      status = 403;
+      body = error("SecondLevelDomainForbidden");
     } else if (request.getRequestMethod().equals("PUT")) {
       status = write(request, key, sent);
     } else if (request.getRequestMethod().equals("DELETE")) {
-      objects.remove(key);
+      if (objects.remove(key) == null && reportsMissingKeys) {
+        status = 404;
+        body = error("NoSuchKey");
+      }
     } else {
       body = objects.getOrDefault(key, listing.getBytes(StandardCharsets.UTF_8));
     }
@@ -166,6 +200,10 @@ class S3StoreTest {
     try (request) {
       request.getResponseBody().write(body);
     }
+  }
+
+  private static byte[] error(String code) {
+    return ("<Error><Code>" + code + "</Code></Error>").getBytes(StandardCharsets.UTF_8);
   }
 
   private boolean isLoggedIn(HttpExchange request) {
