@@ -27,8 +27,10 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.apache.tsfile.enums.TSDataType;
 
 /** Executes LOAD. Thread-safe. */
 public final class FileLoads {
@@ -101,7 +103,7 @@ public final class FileLoads {
     List<Path> files = sources.files();
     LoadProgress progress = new LoadProgress(task, files.size(), check.bytes());
     LoadWriter points = new LoadWriter(regions, writer, memory, !statement.verified(), progress);
-    write(files, deletions, differing, points);
+    write(files, deletions, differing, check.types().widened(), points);
     sources.requireUnchanged();
 
     String warning = warningOfCoarserUnit(check.times(), regions.precision());
@@ -149,7 +151,7 @@ public final class FileLoads {
     Set<String> differing = check.types().compare(regions, true, Conversion.ALIGNMENT_AND_TYPES);
     LoadProgress progress = new LoadProgress(done -> {}, 1, check.bytes());
     LoadWriter points = new LoadWriter(regions, writer, memory, false, progress);
-    write(List.of(tsFile), deletions, differing, points);
+    write(List.of(tsFile), deletions, differing, check.types().widened(), points);
   }
 
   private LoadCheck check(
@@ -213,7 +215,11 @@ public final class FileLoads {
    * @param differing the devices that are written as rows, so that their points are converted
    */
   private void write(
-      List<Path> files, DeletionFiles deletions, Set<String> differing, LoadWriter points)
+      List<Path> files,
+      DeletionFiles deletions,
+      Set<String> differing,
+      Map<SeriesKey, TSDataType> widened,
+      LoadWriter points)
       throws StatusException {
     boolean attaches = regions.features().supports(Feature.ATTACHED_FILES);
     for (Path path : files) {
@@ -226,7 +232,11 @@ public final class FileLoads {
               if (attaches && !device.isCompact() && !differing.contains(device.path())) {
                 points.copy(device, copies);
               } else {
-                device.forEachRun(points::write);
+                device.forEachRun(
+                    run ->
+                        points.write(
+                            run,
+                            widened.getOrDefault(run.series().key(), run.series().spec().type())));
               }
             });
         copies.attachAll();

@@ -6,13 +6,18 @@ import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.write.PointWriter;
 import io.sluice.datanode.write.WriteOutcome;
 import io.sluice.storage.point.PointBatch;
+import io.sluice.storage.point.SeriesInfo;
+import io.sluice.storage.point.SeriesSpec;
+import io.sluice.storage.point.WiderType;
 import io.sluice.storage.region.memtable.TabletSplit;
 import io.sluice.storage.tsfile.cut.ImportedFile;
 import java.io.IOException;
+import java.lang.reflect.Array;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.utils.Binary;
 
 /**
@@ -92,16 +97,25 @@ final class LoadWriter {
         });
   }
 
-  /** Writes pages as rows, which are converted to the types and the alignment in the schema. */
-  void write(PageRun run) throws StatusException, IOException {
+  /**
+   * Writes pages as rows, which are converted to the types and the alignment in the schema.
+   *
+   * @param type of the series if it is new
+   */
+  void write(PageRun run, TSDataType type) throws StatusException, IOException {
     memory.acquire(run);
     try {
       PointBatch points = run.decode();
+      SeriesInfo series = run.series();
+      if (type != series.spec().type()) {
+        points = widen(points, type, series);
+        SeriesSpec spec = writer.storage().spec(series.spec().measurement(), type);
+        series = new SeriesInfo(series.device(), series.aligned(), spec);
+      }
       int from = 0;
       while (from < points.count()) {
         int to = endOfTablet(points, from);
-        WriteOutcome outcome =
-            writer.writeTablet(TabletSplit.column(run.series(), points, from, to));
+        WriteOutcome outcome = writer.writeTablet(TabletSplit.column(series, points, from, to));
         count(outcome, to - from, run.file().path());
         progress.add(to - from);
         from = to;
@@ -109,6 +123,23 @@ final class LoadWriter {
     } finally {
       memory.release(run);
     }
+  }
+
+  private static PointBatch widen(PointBatch points, TSDataType type, SeriesInfo series)
+      throws StatusException {
+    Object values = PointBatch.newValues(type, points.count());
+    try {
+      for (int i = 0; i < points.count(); i++) {
+        Array.set(values, i, WiderType.value(type, Array.get(points.values(), i)));
+      }
+    } catch (IllegalArgumentException e) {
+      throw new StatusException(
+          StatusCode.SEMANTIC_ERROR,
+          "%s is %s in another file, which cannot store one of its values: %s"
+              .formatted(series.key().path(), type, e.getMessage()),
+          e);
+    }
+    return new PointBatch(type, points.times(), values, points.count());
   }
 
   /** Limits texts by their size, since a dictionary can repeat a large one in a small page. */

@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.tsfile.enums.TSDataType;
 
@@ -37,6 +38,10 @@ final class LoadedTypes {
   private final Map<SeriesKey, List<Origin>> variants = new HashMap<>();
 
   private final Map<Origin, Origin> origins = new HashMap<>();
+
+  /** The new series that {@link #compare} has given a wider type than some of their files have. */
+  private final Map<SeriesKey, TSDataType> widened = new HashMap<>();
+
   private long seriesCount;
 
   /** The type and alignment of a series, and the first file that has them. */
@@ -115,14 +120,17 @@ final class LoadedTypes {
         SeriesKey key = new SeriesKey(device, series.getKey());
         Origin first = series.getValue();
         TSDataType here = existing.types().get(key.measurement());
-        TSDataType type = here == null ? first.type() : here;
         List<Origin> all = new ArrayList<>(List.of(first));
         all.addAll(variants.getOrDefault(key, List.of()));
+        if (here == null && conversion != Conversion.NONE) {
+          widest(all).ifPresent(widest -> widened.put(key, widest));
+        }
+        TSDataType type = here == null ? widened.getOrDefault(key, first.type()) : here;
         for (Origin origin : all) {
           if (origin.aligned() != aligned && conversion == Conversion.NONE) {
             throw otherAlignment(device, origin);
           }
-          if (verified) {
+          if (verified && !widened.containsKey(key)) {
             requireType(
                 key, type, here == null ? "in " + first.file() : "here", origin, conversion);
           }
@@ -135,6 +143,20 @@ final class LoadedTypes {
       }
     }
     return differing;
+  }
+
+  /** IoTDB can change the type of a series, and its older files then keep theirs. */
+  private static Optional<TSDataType> widest(List<Origin> origins) {
+    List<TSDataType> types = origins.stream().map(Origin::type).distinct().toList();
+    return types.stream()
+        .filter(
+            to -> types.size() > 1 && types.stream().allMatch(from -> WiderType.takes(to, from)))
+        .findFirst();
+  }
+
+  /** Returns the types of the new series whose files have several. Follows {@link #compare}. */
+  Map<SeriesKey, TSDataType> widened() {
+    return widened;
   }
 
   private static Existing existing(ClusterRegions regions, TemplateIndex templates, String device)
@@ -180,7 +202,9 @@ final class LoadedTypes {
                 converts
                     ? "convert-on-type-mismatch converts only to a wider type. Use"
                         + " 'verify'='false' to load the points whose types match."
-                    : "Use VERIFY=false to load the points whose types match."));
+                    : WiderType.takes(type, other.type())
+                        ? "Use WITH ('convert-on-type-mismatch'='true') to convert the points."
+                        : "Use VERIFY=false to load the points whose types match."));
   }
 
   private static StatusException otherAlignment(String device, Origin origin) {

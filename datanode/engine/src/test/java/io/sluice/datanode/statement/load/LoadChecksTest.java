@@ -86,6 +86,19 @@ class LoadChecksTest {
   }
 
   @Test
+  void aNewSeriesGetsTheWidestTypeOfItsFiles() throws Exception {
+    ChunkWriterImpl changed = chunk("s", TSDataType.DOUBLE, TSEncoding.GORILLA);
+    changed.write(2, 3.5);
+    write("a", number("s", 1, 7), number("t", 1, 7));
+    write("b", changed);
+
+    node.load(directory, "");
+
+    assertThat(node.points())
+        .containsExactly("root.db.d.s|1|7.0", "root.db.d.s|2|3.5", "root.db.d.t|1|7");
+  }
+
+  @Test
   void loadsNothingIfATemplateHasAnotherType() throws Exception {
     node.execute("CREATE DATABASE root.db");
     node.execute("CREATE SCHEMA TEMPLATE t (s BOOLEAN)");
