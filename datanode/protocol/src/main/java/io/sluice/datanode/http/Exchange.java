@@ -33,8 +33,11 @@ final class Exchange implements AutoCloseable {
   private static final int ANONYMOUS_BODY_BYTES_MAX = 4 << 10;
   private static final String RETRY_AFTER_SECONDS = "5";
 
-  /** Links whose clients have given up would otherwise delay the others for many minutes. */
-  private static final int LINK_WAIT_SECONDS_MAX = 60;
+  /**
+   * Links whose clients have given up would otherwise delay the others for many minutes. With the
+   * minute that a link may run, this stays below the 100 seconds that Excel and Power BI wait.
+   */
+  private static final int LINK_WAIT_SECONDS_MAX = 30;
 
   private final HttpServer.Shared server;
   private final String address;
