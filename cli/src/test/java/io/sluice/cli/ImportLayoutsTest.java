@@ -130,6 +130,14 @@ class ImportLayoutsTest extends ImportFixture {
   }
 
   @Test
+  void theExportOfAQueryThatIsAlignedByDevice() throws Exception {
+    assertThat(run("Time,Device(TEXT),s(DOUBLE)\n2026-12-17T08:00:00.000Z,root.a.b,1.5\n"))
+        .isZero();
+
+    assertThat(server.points()).isEqualTo(Map.of("root.a.b.s", Map.of(T8, 1.5)));
+  }
+
+  @Test
   void linesThatNameTheirSeries() throws Exception {
     String csv =
         "Tag,Timestamp,Value,Quality\nT1.PV,17-Dec-26 08:00:00,21.4,Good\n"

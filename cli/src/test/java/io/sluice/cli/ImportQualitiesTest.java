@@ -13,7 +13,9 @@ class ImportQualitiesTest extends ImportFixture {
   private int load(String lines, String options) throws Exception {
     return run(
         lines.replace("/", "\n") + "\n",
-        ("--into root.a.b --time-unit ms " + (options == null ? "" : options)).split(" "));
+        ("--into root.a.b --time-unit ms " + (options == null ? "" : options))
+            .strip()
+            .split(" ", -1));
   }
 
   private String points() {

@@ -45,7 +45,8 @@ class QualityTest {
       })
   void aFaultOrALostSourceMeansUnknown(long code) {
     assertThat(Quality.isUnknown((double) code)).isTrue();
-    assertThat(Quality.includesUnknown(Math.min(code, 192.0), Math.max(code, 192.0))).isTrue();
+    assertThat(Quality.includesUnknown(Math.min((double) code, 192), Math.max((double) code, 192)))
+        .isTrue();
   }
 
   @ParameterizedTest

@@ -238,7 +238,11 @@ public final class LayoutSearch {
   }
 
   private int device() {
-    int device = sample.first(i -> Titles.plain(titles.get(i)).equals("device")).orElse(NONE);
+    // The export of a query with ALIGN BY DEVICE names the type of this column too.
+    int device =
+        sample
+            .first(i -> Titles.plain(titles.get(i)).matches("device(\\(text'?\\))?"))
+            .orElse(NONE);
     boolean usual = device == 1 && titles.size() > 2 && Titles.plain(titles.get(0)).equals("time");
     boolean paths =
         device != NONE
