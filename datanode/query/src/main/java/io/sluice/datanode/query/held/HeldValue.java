@@ -1,6 +1,8 @@
 package io.sluice.datanode.query.held;
 
 import io.sluice.common.value.Quality;
+import io.sluice.common.value.QualityMarks;
+import io.sluice.datanode.query.expression.NanAsNull;
 import io.sluice.sql.statement.Hold;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -27,6 +29,11 @@ public final class HeldValue {
   private long time;
   private boolean bad;
 
+  /** The last time until which a {@linkplain QualityMarks mark} lets the value hold. */
+  private long markedUntil = Long.MAX_VALUE;
+
+  private boolean repeated;
+
   /**
    * Creates the state before the first point.
    *
@@ -52,15 +59,21 @@ public final class HeldValue {
 
   /** Takes a point. The quality and the {@code @online} of the same timestamp must follow it. */
   public void takeValue(long timestamp, Column column, int position) {
+    markedUntil = Long.MAX_VALUE;
+    repeated = false;
     time = timestamp;
     values = column;
     row = position;
-    bad = false;
+    bad = NanAsNull.isNan(column, position);
   }
 
   /** A good quality does not bring a value back, because only a new point says what it is. */
-  public void takeQuality(double quality) {
+  public void takeQuality(long timestamp, double quality) {
     bad |= Quality.isUnknown(quality);
+    repeated |= timestamp == time && QualityMarks.isRepeated(quality);
+    if (QualityMarks.isLast(quality)) {
+      markedUntil = Math.min(markedUntil, timestamp);
+    }
   }
 
   public void takeOnline(int source, boolean online) {
@@ -75,19 +88,20 @@ public final class HeldValue {
     return isGood() && timestamp <= knownUntil();
   }
 
-  /** Returns whether there is a value that no quality has ended. */
+  /** Returns whether there is a value other than NaN that no quality has ended. */
   boolean isGood() {
     return values != null && !bad;
   }
 
   /** Returns the last time at which a known value stays so if no further point arrives. */
   long knownUntil() {
+    long end = ends.isEmpty() ? horizon : Math.min(horizon, ends.getOrDefault(time, horizon));
+    long limit = Math.min(end, markedUntil);
     if (offlineCount > 0) {
-      return Math.min(horizon, time);
+      return Math.min(limit, repeated ? time - 1 : time);
     }
     boolean expires = ticksMax != Hold.UNLIMITED && time <= Long.MAX_VALUE - ticksMax;
-    long last = ends.isEmpty() ? horizon : Math.min(horizon, ends.getOrDefault(time, horizon));
-    return expires ? Math.min(last, time + ticksMax - 1) : last;
+    return expires ? Math.min(limit, time + ticksMax - 1) : limit;
   }
 
   /** Returns whether any new value would be known until a time. */
