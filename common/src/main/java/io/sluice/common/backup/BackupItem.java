@@ -21,6 +21,10 @@ public record BackupItem(Kind kind, List<String> fields) {
     /** A log entry in Base64 that defines series or their properties. */
     SERIES,
     /**
+     * The state of a held series at the boundaries of the range. It precedes the series' points.
+     */
+    STATE,
+    /**
      * Path, length, CRC32C, and the clusters of its route. The node deletes the file, and asks for
      * the next.
      */

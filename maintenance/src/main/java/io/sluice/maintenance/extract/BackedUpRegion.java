@@ -132,19 +132,18 @@ final class BackedUpRegion {
     return image;
   }
 
-  /** Downloads the parts of a file that a reading needs, and deletes the file afterwards. */
+  /** Downloads the parts of a file that a reading needs, and deletes them afterwards. */
   <T> T consume(SealedFile file, Reading<T> reading) throws IOException {
-    try {
-      if (absent.contains(file.path())) {
-        return new PartialDownload(
-                copyOf(file.end(), file.lengthBytes(), file.crc32c()), file.path())
-            .read(reading);
-      }
+    if (!absent.contains(file.path())) {
       try (OpenTsFile open = OpenTsFile.open(file.path())) {
         return reading.from(open);
       }
+    }
+    try {
+      return new PartialDownload(copyOf(file.end(), file.lengthBytes(), file.crc32c()), file.path())
+          .read(reading);
     } finally {
-      Files.delete(file.path());
+      Files.deleteIfExists(file.path());
     }
   }
 }

@@ -16,6 +16,7 @@ import io.sluice.maintenance.store.BackupSource;
 import io.sluice.maintenance.store.ClusterState;
 import io.sluice.maintenance.store.DamagedBackupException;
 import io.sluice.maintenance.store.StoredFile;
+import io.sluice.storage.point.BackedUpState;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.SealedFile;
@@ -30,6 +31,7 @@ import io.sluice.storage.tsfile.write.TsFileDialect;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +56,11 @@ public final class SeriesExtraction {
 
   /** The series above the selected ones that say when their values were unknown. */
   private final List<PathPattern> gapPatterns;
+
+  private final StateExtraction states;
+
+  /** The regions whose gap series {@link #states} knows. */
+  private final Set<UUID> surveyed = new HashSet<>();
 
   private long seriesCount;
 
@@ -84,6 +91,11 @@ public final class SeriesExtraction {
     unmatched = new LinkedHashSet<>(request.patterns());
     gapPatterns =
         request.patterns().stream().flatMap(SeriesExtraction::gapPatternsAbove).distinct().toList();
+    states =
+        new StateExtraction(
+            request.times(),
+            request.prefix(),
+            request.precision().fromMs(backup.index().startedAtMs()));
   }
 
   private static Stream<PathPattern> gapPatternsAbove(PathPattern pattern) {
@@ -167,17 +179,10 @@ public final class SeriesExtraction {
     node.send(Kind.DATABASE, request.prefix().map(database.name()), database.ttlMs());
     new SeriesEntries(stored.image(), request.prefix(), keepsOrigins, this::send).addAll(series);
 
-    var cutoffs = new ExpiryCutoffs(databases.ttlOf(database), backup.index().startedAtMs());
+    sendStates(region, stored, series);
+    Function<String, TimeRange> shown = shownTimes(region);
     var points =
-        new SelectedPoints(
-            stored.image(),
-            series,
-            device ->
-                request
-                    .times()
-                    .intersect(
-                        new TimeRange(
-                            cutoffs.firstShownTime(device, request.precision()), Long.MAX_VALUE)));
+        new SelectedPoints(stored.image(), series, shown.andThen(request.times()::intersect));
     if (keepsOrigins && points.hasEdits()) {
       node.send(Kind.EDITS, region.uuid(), region.database());
     }
@@ -199,6 +204,57 @@ public final class SeriesExtraction {
                     request.precision().describe(file.times().intersect(request.times())),
                     e.detail()));
       }
+    }
+  }
+
+  /** Returns the times of each device that had not expired. */
+  private Function<String, TimeRange> shownTimes(Region region) {
+    DatabasesImage databases = cluster.metadata().databases();
+    var cutoffs =
+        new ExpiryCutoffs(
+            databases.ttlOf(databases.databases().get(region.database())),
+            backup.index().startedAtMs());
+    return device ->
+        new TimeRange(cutoffs.firstShownTime(device, request.precision()), Long.MAX_VALUE);
+  }
+
+  private void sendStates(Region region, BackedUpRegion stored, List<SeriesInfo> series)
+      throws IOException {
+    try {
+      if (surveyed.add(region.uuid())) {
+        states.addSources(stored, series, shownTimes(region));
+      }
+      for (Region other : cluster.metadata().databases().liveRegions()) {
+        if (other.database().equals(region.database())
+            && !other.sharedLog()
+            && surveyed.add(other.uuid())) {
+          survey(other, other.logId() == region.logId() ? "log" : "other-log");
+        }
+      }
+      for (BackedUpState state : states.statesOf(stored, series, shownTimes(region))) {
+        node.send(Kind.STATE, state.fields().toArray());
+      }
+    } catch (DamagedBackupException e) {
+      node.send(Kind.DAMAGE, "Held values of %s: %s".formatted(region.database(), e.detail()));
+    }
+  }
+
+  /** Reads the gap series of a region ahead of its turn. */
+  private void survey(Region region, String logName) throws IOException {
+    Path directory = request.scratch().resolve("other-region");
+    try {
+      for (Region log : cluster.logs()) {
+        if (log.id() == region.logId()) {
+          var stored =
+              new BackedUpRegion(
+                  backup, files, region, log.uuid(), directory, request.scratch().resolve(logName));
+          List<SeriesInfo> selected = stored.image().series(request.patterns());
+          states.addSources(stored, withGapSeries(stored.image(), selected), shownTimes(region));
+        }
+      }
+    } finally {
+      DurableFiles.deleteTree(directory);
+      DurableFiles.deleteTree(request.scratch().resolve("other-log"));
     }
   }
 

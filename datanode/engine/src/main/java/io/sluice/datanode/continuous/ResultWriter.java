@@ -200,7 +200,7 @@ final class ResultWriter {
         .write(rows, (path, time) -> written.getOrDefault(path, TimeSet.EMPTY).contains(time))
         .ifPresent(this::fail);
     for (Map.Entry<TimeRange, List<PathPattern>> obsolete : removed.entrySet()) {
-      context.everything().schema().deleteData(obsolete.getValue(), obsolete.getKey());
+      context.everything().schema().deletePlainly(obsolete.getValue(), obsolete.getKey());
     }
   }
 

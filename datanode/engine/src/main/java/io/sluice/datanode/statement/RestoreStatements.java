@@ -10,7 +10,10 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.time.ShownTime;
+import io.sluice.common.time.TimeRange;
+import io.sluice.common.time.WallClock;
 import io.sluice.datanode.membership.ConfigNodeClient;
+import io.sluice.datanode.range.RangeRestore;
 import io.sluice.datanode.restore.SeriesRestore;
 import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
@@ -106,7 +109,7 @@ final class RestoreStatements {
     List<String> options = options(statement, directory);
     awaitTurn(progress);
     try {
-      SeriesRestore.Totals totals = restore(options, directory, progress);
+      SeriesRestore.Totals totals = restore(options, statement.times(), directory, progress);
       LOG.info("{}: {}", statement.text(), totals);
       return new ResultTable()
           .text("AsOf")
@@ -125,10 +128,12 @@ final class RestoreStatements {
     }
   }
 
-  private SeriesRestore.Totals restore(List<String> options, Path directory, TaskProgress progress)
+  private SeriesRestore.Totals restore(
+      List<String> options, TimeRange times, Path directory, TaskProgress progress)
       throws StatusException {
     regions.refresh();
-    try (var restore = new SeriesRestore(regions, configNode, directory, progress);
+    var states = new RangeRestore(regions, times, WallClock.SYSTEM);
+    try (var restore = new SeriesRestore(regions, configNode, states, directory, progress);
         var reader = new BackupReader(options, configuration.running())) {
       return restore.run(reader::next);
     } catch (IOException e) {

@@ -4,11 +4,13 @@ import io.sluice.common.path.PathPattern;
 import io.sluice.common.rights.Permission;
 import io.sluice.common.rights.Privilege;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.WallClock;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.query.Queries;
 import io.sluice.datanode.query.into.IntoQueries;
 import io.sluice.datanode.query.plan.ColumnOrder;
 import io.sluice.datanode.query.user.UserFunctions;
+import io.sluice.datanode.range.RangeDeletion;
 import io.sluice.datanode.rights.Account;
 import io.sluice.datanode.rights.AllowedRegions;
 import io.sluice.datanode.rights.CatalogRights;
@@ -123,7 +125,8 @@ public final class UserViews {
             new MeteredListings(seen, limit, false),
             shared.types(),
             shared.definitions(),
-            shared.known()),
+            shared.known(),
+            new RangeDeletion(regions, WallClock.SYSTEM)),
         templates,
         new DatabaseStatements(seen, configNode, shared.types()),
         new TtlStatements(seen, configNode));

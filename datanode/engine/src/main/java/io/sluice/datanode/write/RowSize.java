@@ -4,13 +4,13 @@ import io.sluice.storage.region.entry.LogEntry;
 import org.apache.tsfile.utils.Binary;
 
 /** Estimates the size of a row in a log entry. */
-final class RowSize {
+public final class RowSize {
   private static final int ROW_BYTES = 32;
   private static final int COLUMN_BYTES = 24;
 
   private RowSize() {}
 
-  static long estimate(LogEntry.Row row) {
+  public static long estimate(LogEntry.Row row) {
     long bytes = ROW_BYTES + row.device().length();
     for (int i = 0; i < row.values().size(); i++) {
       bytes += COLUMN_BYTES + row.columns().get(i).measurement().length();

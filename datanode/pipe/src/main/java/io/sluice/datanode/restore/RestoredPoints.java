@@ -17,7 +17,9 @@ import io.sluice.storage.read.RegionReader;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.tsfile.cut.TsFileCutter;
+import io.sluice.storage.tsfile.read.DescendingPoints;
 import io.sluice.storage.tsfile.read.FileKey;
+import io.sluice.storage.tsfile.read.OpenTsFile;
 import io.sluice.storage.tsfile.read.ReadCacheOptions;
 import io.sluice.storage.tsfile.read.SealedFileReader;
 import java.io.IOException;
@@ -25,6 +27,7 @@ import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
@@ -43,6 +46,7 @@ final class RestoredPoints implements AutoCloseable {
   private static final long PAUSE_MS_MAX = 2_000;
 
   private final ClusterRegions regions;
+  private final RestoredStates states;
   private final BackupReader.Waiting<StatusException> progress;
   private final SealedFileReader files = new SealedFileReader(CACHES);
   private final RegionReader reader = new MergingRegionReader(files, ReadOptions.DEFAULT);
@@ -51,8 +55,12 @@ final class RestoredPoints implements AutoCloseable {
   private long present;
   private long expired;
 
-  RestoredPoints(ClusterRegions regions, BackupReader.Waiting<StatusException> progress) {
+  RestoredPoints(
+      ClusterRegions regions,
+      RestoredStates states,
+      BackupReader.Waiting<StatusException> progress) {
     this.regions = regions;
+    this.states = states;
     this.progress = progress;
   }
 
@@ -91,6 +99,9 @@ final class RestoredPoints implements AutoCloseable {
       add(share, file.times());
     }
     expired += contents.points() - (stored + present - before);
+    try (OpenTsFile open = OpenTsFile.open(key.path())) {
+      states.read(new DescendingPoints(open, series -> List.of()), file.times());
+    }
     files.forget(key.path());
     Files.delete(key.path());
   }

@@ -11,6 +11,7 @@ import io.sluice.common.ttl.DatabaseTtl;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.task.TaskProgress;
+import io.sluice.storage.point.BackedUpState;
 import io.sluice.storage.region.entry.LogEntryBytes;
 import io.sluice.storage.tsfile.read.FileKey;
 import java.io.IOException;
@@ -34,6 +35,11 @@ public final class SeriesRestore implements AutoCloseable {
   private final ClusterRegions regions;
   private final RestoredSeries series;
   private final RestoredPoints points;
+  private final RestoredStates states;
+
+  /** The states that have arrived since the last file. */
+  private final List<BackedUpState> unprepared = new ArrayList<>();
+
   private final Path scratch;
   private final TaskProgress progress;
   private final Set<String> notes = new LinkedHashSet<>();
@@ -62,13 +68,18 @@ public final class SeriesRestore implements AutoCloseable {
 
   /** Creates the directory {@code scratch}, which {@link #close} deletes. */
   public SeriesRestore(
-      ClusterRegions regions, ConfigNodeClient configNode, Path scratch, TaskProgress progress)
+      ClusterRegions regions,
+      ConfigNodeClient configNode,
+      RestoredStates states,
+      Path scratch,
+      TaskProgress progress)
       throws IOException {
     this.regions = regions;
     this.scratch = Files.createDirectories(scratch);
     this.progress = progress;
     this.series = new RestoredSeries(regions, configNode);
-    this.points = new RestoredPoints(regions, this::report);
+    this.points = new RestoredPoints(regions, states, this::report);
+    this.states = states;
   }
 
   public Totals run(Items items) throws StatusException {
@@ -78,6 +89,11 @@ public final class SeriesRestore implements AutoCloseable {
           item = items.next(this::report)) {
         apply(item.get());
         report();
+      }
+      prepareStates();
+      // The missing points of a damaged backup may have changed any state.
+      if (damage.isEmpty()) {
+        states.finish();
       }
     } catch (IOException e) {
       throw failure(StatusCode.EXECUTE_ERROR, FileTrouble.textOf(e), e);
@@ -117,10 +133,13 @@ public final class SeriesRestore implements AutoCloseable {
           series.define(
               database,
               LogEntryBytes.decode(ByteBuffer.wrap(Base64.getUrlDecoder().decode(item.text(0)))));
-      case FILE ->
-          points.add(
-              new FileKey(Path.of(item.text(0)), item.number(1), (int) item.number(2)),
-              new Route(item.fields().stream().skip(3).map(UUID::fromString).toList()));
+      case STATE -> unprepared.add(BackedUpState.parse(item.fields()));
+      case FILE -> {
+        prepareStates();
+        points.add(
+            new FileKey(Path.of(item.text(0)), item.number(1), (int) item.number(2)),
+            new Route(item.fields().stream().skip(3).map(UUID::fromString).toList()));
+      }
       case EDITS -> noteEdits(item.text(0), item.text(1));
       case PROGRESS -> activity = item.text(0);
       case NOTE -> notes.add(item.text(0));
@@ -130,6 +149,11 @@ public final class SeriesRestore implements AutoCloseable {
         bytes = item.number(1);
       }
     }
+  }
+
+  private void prepareStates() throws StatusException {
+    states.prepare(List.copyOf(unprepared));
+    unprepared.clear();
   }
 
   private void begin(String name, long ttlMs) {

@@ -9,12 +9,15 @@ import io.sluice.common.backup.BackupItem;
 import io.sluice.common.backup.BackupItem.Kind;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.Source;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.loopback.InProcessCluster;
 import io.sluice.datanode.pipe.PipeNode;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.ForwardingRegion;
 import io.sluice.datanode.routing.ForwardingRegions;
 import io.sluice.datanode.routing.RegionAccess;
+import io.sluice.storage.point.BackedUpState;
+import io.sluice.storage.point.BoundarySearch;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.PropertyUpdate;
 import io.sluice.storage.point.SeriesInfo;
@@ -148,9 +151,21 @@ class SeriesRestoreTest {
   }
 
   private SeriesRestore.Totals restore(ClusterRegions regions) throws Exception {
-    try (var restore = new SeriesRestore(regions, null, folder.resolve("scratch"), done -> {})) {
+    try (var restore =
+        new SeriesRestore(regions, null, new NoStates(), folder.resolve("scratch"), done -> {})) {
       return restore.run(waiting -> Optional.ofNullable(items.poll()));
     }
+  }
+
+  private static final class NoStates implements RestoredStates {
+    @Override
+    public void prepare(List<BackedUpState> states) {}
+
+    @Override
+    public void read(BoundarySearch.Points<IOException> file, TimeRange fileTimes) {}
+
+    @Override
+    public void finish() {}
   }
 
   private ClusterRegions writingBeforeEachLoad(AtomicLong time) {

@@ -6,6 +6,8 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.Route;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.plan.SelectedSeries;
+import io.sluice.datanode.range.RangeDeletion;
+import io.sluice.datanode.range.RegionEntries;
 import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.routing.ClusterRegions;
@@ -25,11 +27,8 @@ import io.sluice.storage.region.TypeChange;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.entry.PropertyChange;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import org.apache.tsfile.enums.TSDataType;
 
 /** Executes statements about series and devices, and deletions of points. Thread-safe. */
@@ -40,12 +39,15 @@ public final class SchemaStatements {
   private final TemplatedSeries templated;
   private final PathTree tree;
   private final DeviceTable devices;
+  private final RangeDeletion ranges;
 
   public SchemaStatements(
       ClusterRegions regions,
       SeriesTypes types,
       SeriesDefinitions definitions,
-      Templates templates) {
+      Templates templates,
+      RangeDeletion ranges) {
+    this.ranges = ranges;
     this.regions = regions;
     this.types = types;
     this.templated = new TemplatedSeries(templates);
@@ -242,12 +244,12 @@ public final class SchemaStatements {
     }
     try {
       if (removed.size() == found.size()) {
-        proposeToAll(found, new LogEntry.DeleteSeries(patterns));
+        RegionEntries.proposeToAll(found, new LogEntry.DeleteSeries(patterns));
       } else {
         List<PathPattern> paths =
             removed.stream().map(one -> PathPattern.parse(one.series().key().path())).toList();
-        proposeToAll(found, new LogEntry.DeleteData(patterns, TimeRange.ALL));
-        proposeToAll(removed, new LogEntry.DeleteSeries(paths));
+        RegionEntries.proposeToAll(found, new LogEntry.DeleteData(patterns, TimeRange.ALL));
+        RegionEntries.proposeToAll(removed, new LogEntry.DeleteSeries(paths));
       }
     } finally {
       types.forgetAll();
@@ -267,6 +269,21 @@ public final class SchemaStatements {
    *     empty: then nothing is deleted, since it is probably a mistake
    */
   public void deleteData(List<PathPattern> patterns, TimeRange times) throws StatusException {
+    if (times.equals(TimeRange.ALL)) {
+      deletePlainly(patterns, times);
+    } else {
+      ranges.delete(deletable(patterns, times), patterns, times);
+    }
+  }
+
+  /** Like {@link #deleteData}, for points that hold no value, such as results of windows. */
+  public void deletePlainly(List<PathPattern> patterns, TimeRange times) throws StatusException {
+    RegionEntries.proposeToAll(
+        deletable(patterns, times), new LogEntry.DeleteData(patterns, times));
+  }
+
+  private List<SelectedSeries.Found> deletable(List<PathPattern> patterns, TimeRange times)
+      throws StatusException {
     if (times.empty()) {
       throw new StatusException(
           StatusCode.SEMANTIC_ERROR, "Cannot delete because the time range ends before it begins");
@@ -278,7 +295,7 @@ public final class SchemaStatements {
         refuseDevices(pattern);
       }
     }
-    proposeToAll(found, new LogEntry.DeleteData(patterns, times));
+    return found;
   }
 
   /**
@@ -291,20 +308,6 @@ public final class SchemaStatements {
       throw new StatusException(
           StatusCode.PATH_NOT_EXIST,
           "%s is a device, not a timeseries. Use %s for its timeseries.".formatted(pattern, below));
-    }
-  }
-
-  private static void proposeToAll(List<SelectedSeries.Found> found, LogEntry entry)
-      throws StatusException {
-    Map<UUID, RegionAccess> targets = new LinkedHashMap<>();
-    found.forEach(one -> targets.putIfAbsent(one.region().id(), one.region()));
-    List<CompletableFuture<WriteOutcome>> pending =
-        targets.values().stream()
-            .map(region -> region.propose(entry).thenApply(WriteOutcome::of))
-            .toList();
-    List<WriteOutcome> outcomes = pending.stream().map(CompletableFuture::join).toList();
-    for (WriteOutcome outcome : outcomes) {
-      outcome.orThrow();
     }
   }
 }

@@ -1,0 +1,319 @@
+package io.sluice.it.pipe;
+
+import static io.sluice.it.pipe.NodeStatements.eventually;
+import static io.sluice.it.pipe.NodeStatements.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.common.path.PathPattern;
+import io.sluice.common.time.TimeRange;
+import io.sluice.it.Sql;
+import io.sluice.it.TestClusters;
+import io.sluice.tools.local.LocalNode;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/**
+ * Deletes and restores random ranges of random histories, and compares the held values at every
+ * timestamp. The edge's pipe does not replicate deletions. The cases build on each other.
+ */
+@Tag("storage")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class HeldRangesIT {
+  @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
+
+  private static final int SOURCES = 60;
+  private static final TimeRange WRITTEN = new TimeRange(100, 159);
+  private static final TimeRange COMPARED = new TimeRange(90, 169);
+  private static final Random RANDOM = new Random(Long.getLong("seed", 1));
+
+  private static LocalNode cloud;
+  private static LocalNode edge;
+  private static Map<String, Map<Long, String>> original;
+
+  @BeforeAll
+  static void start() throws Exception {
+    cloud = CLUSTERS.named("cloud").addStandalone();
+    edge = CLUSTERS.named("edge").addStandalone();
+    edge.begin();
+    cloud.start();
+    edge.awaitReady();
+    run(
+        edge,
+        "CREATE DATABASE root.m WITH DATA_REGION_GROUP_NUM=2",
+        "CREATE PIPESINK cloud AS IoTDB (port=%d)".formatted(cloud.port("dn_rpc_port")),
+        "CREATE PIPE p TO cloud",
+        "START PIPE p");
+    // The second pass overwrites points of the first one, which are in other files.
+    for (int pass = 0; pass < 2; pass++) {
+      List<String> statements = new ArrayList<>();
+      for (int source = 0; source < SOURCES; source++) {
+        addSource(statements, source);
+      }
+      statements.add("FLUSH");
+      run(edge, statements.toArray(String[]::new));
+    }
+    original = held(edge, "root.m");
+    assertThat(original).hasSize(2 * SOURCES);
+    backUp();
+  }
+
+  private static void addSource(List<String> statements, int source) {
+    String path = "root.m.s" + source;
+    if (source % 3 != 0) {
+      statements.add(insert(path, "@online", "", 20, time -> "" + (RANDOM.nextInt(3) > 0)));
+    }
+    if (source % 4 == 0) {
+      statements.add(
+          "INSERT INTO " + path + "(time, @sequence) VALUES (110, 1), (135, 2), (165, 3)");
+    }
+    for (String device : List.of(path + ".a", path + ".b")) {
+      String aligned = source % 5 == 0 ? "ALIGNED" : "";
+      String quote = source % 7 == 0 ? "'" : "";
+      int distance = 4 + RANDOM.nextInt(40);
+      statements.add(
+          insert(device, "v", aligned, distance, time -> quote + RANDOM.nextInt(4) + quote));
+      if (source % 3 != 1) {
+        List<String> codes = List.of("192", "192", "64", "0", "500");
+        statements.add(
+            insert(device, "v@quality", aligned, 20, time -> codes.get(RANDOM.nextInt(5))));
+      }
+    }
+  }
+
+  private static String insert(
+      String device, String name, String aligned, int distance, Function<Long, String> value) {
+    long certain = randomTime();
+    return LongStream.rangeClosed(WRITTEN.first(), WRITTEN.last())
+        .filter(time -> time == certain || RANDOM.nextInt(distance) == 0)
+        .mapToObj(time -> "(" + time + ", " + value.apply(time) + ")")
+        .collect(
+            Collectors.joining(
+                ", ", "INSERT INTO %s(time, %s) %s VALUES ".formatted(device, name, aligned), ""));
+  }
+
+  @Test
+  @Order(1)
+  void aDeletionChangesNothingOutsideItsRangeOrAtTheCloud() throws Exception {
+    for (String pattern : List.of("**", "*.*.v", "*.a.*", "*.*", "**")) {
+      delete("root.m." + pattern, randomRange());
+    }
+
+    assertCoverageAgrees();
+    awaitCloud();
+    backUp();
+  }
+
+  @Test
+  @Order(2)
+  void piecesOfABackupWithDeletionsAreCopiedInAnyOrder() throws Exception {
+    Map<String, Map<Long, String>> backup = held(edge, "root.m");
+    for (TimeRange piece : pieces(4)) {
+      restore(2, piece, "root.copy.m", backup);
+    }
+  }
+
+  @Test
+  @Order(3)
+  void restoredPiecesGiveTheOriginalValuesAgain() throws Exception {
+    delete("root.m.**", new TimeRange(Long.MIN_VALUE, 104 + RANDOM.nextInt(8)));
+    delete("root.m.**", new TimeRange(145 + RANDOM.nextInt(8), Long.MAX_VALUE));
+    List<TimeRange> pieces = pieces(4);
+    for (TimeRange piece : pieces) {
+      restore(1, piece, "root.m", original);
+    }
+
+    assertCoverageAgrees();
+    awaitCloud();
+    Sql.Table points = table(edge, "SELECT ** FROM root.m");
+    restore(1, pieces.get(0), "root.m", original);
+    assertThat(table(edge, "SELECT ** FROM root.m")).isEqualTo(points);
+  }
+
+  @Test
+  @Order(4)
+  void aRestoreWithoutARangeUndoesSeveralDeletions() throws Exception {
+    delete("root.m.**", randomRange());
+    delete("root.m.*.*.v", randomRange());
+
+    run(edge, "RESTORE root.m.** FROM BACKUP 1 IN '" + backups() + "'");
+
+    assertThat(held(edge, "root.m")).isEqualTo(original);
+  }
+
+  private static void delete(String pattern, TimeRange range) throws Exception {
+    Map<String, Map<Long, String>> expected = held(edge, "root.m");
+    Sql.Table points = table(edge, "SELECT v FROM root.m.*.*");
+
+    run(edge, "DELETE FROM " + pattern + where(range));
+
+    Map<String, Map<Long, String>> actual = held(edge, "root.m");
+    expected.forEach(
+        (name, values) -> {
+          if (!PathPattern.parse(pattern).matches("root.m" + name)) {
+            return;
+          }
+          NavigableSet<Long> times = new TreeSet<>(List.of(Long.MAX_VALUE));
+          points.rows().stream()
+              .filter(row -> !isNull(points.value(row, "root.m" + name)))
+              .forEach(row -> times.add(Long.valueOf(row.get(0))));
+          long first = times.ceiling(range.first());
+          // A constant may hold through the range. A reading at its end is not moved.
+          values
+              .keySet()
+              .removeIf(
+                  time -> range.contains(time) && first <= range.last() && first != Long.MAX_VALUE);
+          values
+              .keySet()
+              .removeIf(time -> range.contains(time) && !actual.get(name).containsKey(time));
+          if (range.last() == Long.MAX_VALUE || times.contains(range.last())) {
+            values
+                .keySet()
+                .removeIf(time -> time > range.last() && time < times.higher(range.last()));
+          }
+        });
+    assertSame(actual, expected, "DELETE FROM " + pattern + where(range));
+  }
+
+  private static void restore(
+      int number, TimeRange range, String database, Map<String, Map<Long, String>> backup)
+      throws Exception {
+    Map<String, Map<Long, String>> before = held(edge, database);
+    String statement =
+        "RESTORE root.m.*.*.v FROM BACKUP %d IN '%s'%s%s"
+            .formatted(
+                number,
+                backups(),
+                where(range),
+                database.equals("root.m") ? "" : " INTO root.copy");
+
+    run(edge, statement);
+
+    Map<String, Map<Long, String>> expected = new HashMap<>();
+    backup.forEach(
+        (name, values) -> {
+          Map<Long, String> merged = new TreeMap<>(before.getOrDefault(name, Map.of()));
+          merged.keySet().removeIf(range::contains);
+          values.keySet().stream()
+              .filter(range::contains)
+              .forEach(time -> merged.put(time, values.get(time)));
+          expected.put(name, merged);
+        });
+    assertSame(held(edge, database), expected, statement);
+  }
+
+  private static void assertSame(
+      Map<String, Map<Long, String>> actual, Map<String, Map<Long, String>> expected, String step) {
+    expected.forEach(
+        (name, values) ->
+            assertThat(actual.get(name)).as("%s after %s", name, step).isEqualTo(values));
+  }
+
+  /** Aggregates read statistics instead of rows. */
+  private static void assertCoverageAgrees() throws Exception {
+    Map<String, Map<Long, String>> held = held(edge, "root.m");
+    Sql.Table table =
+        table(edge, "SELECT coverage(v) FROM root.m.*.* HOLD GROUP BY ([90, 170), 8ms)");
+    for (List<String> row : table.rows()) {
+      var window = new TimeRange(Long.parseLong(row.get(0)), Long.parseLong(row.get(0)) + 7);
+      held.forEach(
+          (name, values) ->
+              assertThat(8 * Double.parseDouble(table.value(row, "coverage(root.m" + name + ")")))
+                  .as("%s in %s", name, window)
+                  .isEqualTo(values.keySet().stream().filter(window::contains).count()));
+    }
+  }
+
+  private static void awaitCloud() throws Exception {
+    String marks = "SELECT count(v@quality) FROM root.m.*.*";
+    eventually(
+        () ->
+            assertThat(table(cloud, marks).columns())
+                .hasSameElementsAs(table(edge, marks).columns()));
+    eventually(() -> assertSame(held(cloud, "root.m"), original, "the pipe"));
+  }
+
+  /** Returns the known values of each series, by its path below the database. */
+  private static Map<String, Map<Long, String>> held(LocalNode node, String database)
+      throws Exception {
+    Sql.Table table = table(node, "SELECT v FROM " + database + ".*.* HOLD" + where(COMPARED));
+    Map<String, Map<Long, String>> held = new HashMap<>();
+    for (int column = 1; column < table.columns().size(); column++) {
+      Map<Long, String> values = new TreeMap<>();
+      for (List<String> row : table.rows()) {
+        for (long time = Long.parseLong(row.get(0)); time <= COMPARED.last(); time++) {
+          values.put(time, row.get(column));
+        }
+      }
+      values.values().removeIf(HeldRangesIT::isNull);
+      held.put(table.columns().get(column).substring(database.length()), values);
+    }
+    return held;
+  }
+
+  private static boolean isNull(String cell) {
+    return cell == null || cell.equals("null");
+  }
+
+  /** Returns adjacent ranges that cover the compared times, in a random order. */
+  private static List<TimeRange> pieces(int count) {
+    NavigableSet<Long> starts = new TreeSet<>(List.of(COMPARED.first(), COMPARED.last() + 1));
+    while (starts.size() <= count) {
+      starts.add(randomTime());
+    }
+    List<TimeRange> pieces = new ArrayList<>();
+    for (long start : starts.headSet(starts.last())) {
+      pieces.add(new TimeRange(start, starts.higher(start) - 1));
+    }
+    Collections.shuffle(pieces, RANDOM);
+    return pieces;
+  }
+
+  private static TimeRange randomRange() {
+    long first = randomTime();
+    return new TimeRange(first, Math.min(WRITTEN.last(), first + RANDOM.nextInt(16)));
+  }
+
+  private static long randomTime() {
+    return RANDOM.nextLong(WRITTEN.first(), WRITTEN.last() + 1);
+  }
+
+  private static String where(TimeRange range) {
+    if (range.first() == Long.MIN_VALUE) {
+      return " WHERE time <= " + range.last();
+    }
+    return " WHERE time >= "
+        + range.first()
+        + (range.last() == Long.MAX_VALUE ? "" : " AND time <= " + range.last());
+  }
+
+  private static String backups() {
+    return CLUSTERS.folder().resolve("backups").toString();
+  }
+
+  private static void backUp() throws Exception {
+    edge.maintain("backup", "--to", backups());
+  }
+
+  private static Sql.Table table(LocalNode node, String query) throws Exception {
+    try (Sql sql = Sql.at(node)) {
+      return sql.table(query);
+    }
+  }
+}

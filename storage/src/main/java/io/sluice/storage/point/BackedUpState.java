@@ -1,0 +1,102 @@
+package io.sluice.storage.point;
+
+import io.sluice.storage.point.Boundary.Point;
+import java.util.Base64;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.tsfile.enums.TSDataType;
+import org.apache.tsfile.utils.Binary;
+
+/**
+ * The state of a held series, an {@code @online} or a {@code @sequence} in a backup, at the
+ * boundaries of a restored range. A boundary is null if the range does not have it.
+ *
+ * @param horizon the last time up to which the backup has all points of the series
+ * @param start at the first time of the range, unless that is after the horizon
+ * @param end after the last time of the range
+ * @param last after the horizon, if the range continues there. For a {@code @sequence}, after all
+ *     of its points.
+ */
+public record BackedUpState(
+    SeriesKey series, TSDataType type, long horizon, Boundary start, Boundary end, Boundary last) {
+  /** Returns the fields that {@code backup-read} passes to its node. */
+  public List<String> fields() {
+    return List.of(
+        series.device(),
+        series.measurement(),
+        type.name(),
+        Long.toString(horizon),
+        text(start),
+        text(end),
+        text(last));
+  }
+
+  /** Reverses {@link #fields}. */
+  public static BackedUpState parse(List<String> fields) {
+    return new BackedUpState(
+        new SeriesKey(fields.get(0), fields.get(1)),
+        TSDataType.valueOf(fields.get(2)),
+        Long.parseLong(fields.get(3)),
+        boundary(fields.get(4)),
+        boundary(fields.get(5)),
+        boundary(fields.get(6)));
+  }
+
+  private static String text(Boundary boundary) {
+    if (boundary == null) {
+      return "";
+    }
+    return Stream.of(
+            boundary.value(),
+            boundary.ending(),
+            boundary.quality(),
+            boundary.valueAt(),
+            boundary.qualityAt())
+        .map(BackedUpState::text)
+        .collect(Collectors.joining(",", boundary.time() + ",", ""));
+  }
+
+  private static String text(Point point) {
+    if (point == null) {
+      return "";
+    }
+    Object value = point.value();
+    return String.join(
+        ":",
+        Long.toString(point.time()),
+        value.getClass().getSimpleName(),
+        value instanceof Binary binary
+            ? Base64.getUrlEncoder().encodeToString(binary.getValues())
+            : value.toString());
+  }
+
+  private static Boundary boundary(String text) {
+    String[] parts = text.split(",", -1);
+    return text.isEmpty()
+        ? null
+        : new Boundary(
+            Long.parseLong(parts[0]),
+            point(parts[1]),
+            point(parts[2]),
+            point(parts[3]),
+            point(parts[4]),
+            point(parts[5]));
+  }
+
+  private static Point point(String text) {
+    String[] parts = text.split(":", -1);
+    return text.isEmpty() ? null : new Point(Long.parseLong(parts[0]), value(parts[1], parts[2]));
+  }
+
+  private static Object value(String className, String text) {
+    return switch (className) {
+      case "Boolean" -> Boolean.valueOf(text);
+      case "Integer" -> Integer.valueOf(text);
+      case "Long" -> Long.valueOf(text);
+      case "Float" -> Float.valueOf(text);
+      case "Double" -> Double.valueOf(text);
+      default -> new Binary(Base64.getUrlDecoder().decode(text));
+    };
+  }
+}
