@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.value.QualityMarks;
 import io.sluice.it.Sql;
 import io.sluice.it.TestClusters;
 import io.sluice.tools.local.LocalNode;
@@ -157,6 +158,48 @@ class HeldRangesIT {
     assertThat(held(edge, "root.m")).isEqualTo(original);
   }
 
+  @Test
+  @Order(5)
+  void aRestoredOutageEndsWithTheRangeUntilItsRestIsRestored() throws Exception {
+    run(
+        edge,
+        "INSERT INTO root.o.plc(time, @online) VALUES (110, false), (130, true)",
+        "INSERT INTO root.o.plc.a(time, v) VALUES (100, 1)",
+        "INSERT INTO root.o.plc.b(time, v) VALUES (100, 2)");
+    Map<String, Map<Long, String>> backup = held(edge, "root.o");
+    backUp();
+    run(edge, "DELETE FROM root.o.plc.@online");
+    String restore = "RESTORE root.o.plc.a.v FROM BACKUP 3 IN '" + backups() + "'";
+
+    run(edge, restore + " WHERE time >= 115 AND time < 120");
+    assertThat(held(edge, "root.o").get(".plc.b.v"))
+        .containsKeys(114L, 120L, 169L)
+        .doesNotContainKeys(115L, 119L);
+
+    run(edge, restore + " WHERE time >= 105 AND time < 140");
+    assertThat(held(edge, "root.o")).isEqualTo(backup);
+  }
+
+  @Test
+  @Order(6)
+  void timeThatHadNotArrivedInTheBackupStaysUnknown() throws Exception {
+    run(
+        edge,
+        "INSERT INTO root.h.plc(time, @sequence) VALUES (120, 1)",
+        "INSERT INTO root.h.plc.a(time, v) VALUES (100, 1), (115, 2)");
+    backUp();
+    run(
+        edge,
+        "INSERT INTO root.h.plc(time, @sequence) VALUES (200, 2)",
+        "INSERT INTO root.h.plc.a(time, v) VALUES (130, 3)",
+        "DELETE FROM root.h.** WHERE time >= 110 AND time < 150",
+        "RESTORE root.h.** FROM BACKUP 4 IN '" + backups() + "'");
+
+    assertThat(held(edge, "root.h").get(".plc.a.v"))
+        .containsAllEntriesOf(Map.of(110L, "1.0", 120L, "2.0", 150L, "3.0"))
+        .doesNotContainKeys(121L, 149L);
+  }
+
   private static void delete(String pattern, TimeRange range) throws Exception {
     Map<String, Map<Long, String>> expected = held(edge, "root.m");
     Sql.Table points = table(edge, "SELECT v FROM root.m.*.*");
@@ -241,12 +284,35 @@ class HeldRangesIT {
   }
 
   private static void awaitCloud() throws Exception {
-    String marks = "SELECT count(v@quality) FROM root.m.*.*";
     eventually(
-        () ->
-            assertThat(table(cloud, marks).columns())
-                .hasSameElementsAs(table(edge, marks).columns()));
-    eventually(() -> assertSame(held(cloud, "root.m"), original, "the pipe"));
+        () -> {
+          try (Sql sender = Sql.at(edge);
+              Sql receiver = Sql.at(cloud)) {
+            String query = "SELECT ** FROM root.m";
+            assertThat(receiver.points(query)).containsAll(sender.points(query));
+          }
+        });
+    Map<String, Map<Long, String>> held = held(cloud, "root.m");
+    // The cloud keeps a deleted repetition, whose mark a later quality at its time can replace.
+    Sql.Table all = table(cloud, "SELECT v, v@quality FROM root.m.*.*");
+    for (List<String> row : all.rows()) {
+      long time = Long.parseLong(row.get(0));
+      held.forEach(
+          (name, values) -> {
+            if (!isNull(all.value(row, "root.m" + name))
+                && !original.get(name).containsKey(time)
+                && hasUnmarkedQuality(all, row, "root.m" + name + "@quality")) {
+              values.remove(time);
+            }
+          });
+    }
+    assertSame(held, original, "the pipe");
+  }
+
+  private static boolean hasUnmarkedQuality(Sql.Table table, List<String> row, String column) {
+    return table.columns().contains(column)
+        && !isNull(table.value(row, column))
+        && !QualityMarks.isRepeated(Double.parseDouble(table.value(row, column)));
   }
 
   /** Returns the known values of each series, by its path below the database. */

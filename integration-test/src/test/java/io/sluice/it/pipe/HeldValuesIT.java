@@ -29,7 +29,7 @@ class HeldValuesIT {
   void bothEndsOfAPipeAgreeWithTheModel() throws Exception {
     LocalNode edge = CLUSTERS.named("edge").start(1, 1).dataNodes().get(0);
     LocalCluster cloud = CLUSTERS.named("cloud").start(1, 2);
-    var history = new HeldHistory(1);
+    var history = new HeldHistory(1).keepingValues();
     try (Sql sql = Sql.at(edge)) {
       sql.run(
           "CREATE PIPESINK cloud AS IoTDB (host='127.0.0.1', port=" + cloud.clientPort(0) + ")",

@@ -1,16 +1,20 @@
 package io.sluice.storage.change;
 
 import io.sluice.common.continuous.LogPosition;
+import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.Route;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.TimeSet;
+import io.sluice.common.value.Quality;
+import io.sluice.storage.point.Boundary;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.read.PartsView;
 import io.sluice.storage.read.RegionReader;
 import io.sluice.storage.read.ScanRequest;
+import io.sluice.storage.region.DeletionEffect;
 import io.sluice.storage.region.RecentWrites;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
@@ -19,6 +23,7 @@ import io.sluice.storage.region.image.RegionImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Answers one {@link ChangedTimes.Query} from a view of a region. Not thread-safe. */
 public final class ChangeScan {
@@ -75,7 +80,8 @@ public final class ChangeScan {
       var times = new TimeRange(scan.from(), query.lastTime());
       var written =
           new WrittenRanges(query.gap(), 1 + RANGES_MAX / query.scans().size(), query.pointsMax());
-      for (TimeRange part : late.intersect(times).ranges()) {
+      for (TimeRange part :
+          late.intersect(times).minus(repeatedByCleanups(series.get())).ranges()) {
         add(written, newer, series.get(), part);
       }
       add(
@@ -100,6 +106,33 @@ public final class ChangeScan {
     return newer.stream().allMatch(file -> file.start() >= afterIndex)
         ? Optional.of(TimeSet.of(TimeRange.ALL))
         : writes.after(afterIndex);
+  }
+
+  /**
+   * Returns the times at which new cleanups have repeated a held value. These points are no change,
+   * because a cleanup must leave all results as they are.
+   */
+  private TimeSet repeatedByCleanups(SeriesInfo series) {
+    List<TimeRange> times =
+        view.hidden(series.key()).stream()
+            .filter(one -> one.atIndex() > afterIndex)
+            .filter(one -> one.effect().kind() == DeletionEffect.Kind.CLEANUP)
+            .map(one -> new TimeRange(one.range().last() + 1, one.range().last() + 1))
+            .toList();
+    return times.isEmpty() || !isHeldOrQuality(series) ? TimeSet.EMPTY : new TimeSet(times);
+  }
+
+  private boolean isHeldOrQuality(SeriesInfo series) {
+    String measurement = series.spec().measurement();
+    List<PathPattern> gapSeries =
+        Stream.of(
+                Stream.of(series.device() + "." + Quality.measurementOf(measurement)),
+                Quality.pathsAbove(series.device(), Quality.ONLINE),
+                Quality.pathsAbove(series.device(), Quality.SEQUENCE))
+            .flatMap(paths -> paths.map(PathPattern::parse))
+            .toList();
+    return !Quality.subjectOf(measurement).isEmpty()
+        || Boundary.holdsValues(series, !view.series(gapSeries).isEmpty());
   }
 
   private void add(WrittenRanges written, RegionView parts, SeriesInfo series, TimeRange times)

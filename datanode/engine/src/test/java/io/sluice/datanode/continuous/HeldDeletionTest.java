@@ -155,13 +155,19 @@ class HeldDeletionTest {
     Summaries.Query query =
         db.create(
             "", "SELECT time_integral(v) INTO root.s.d(x) FROM root.r.plc.p HOLD GROUP BY (10s)");
+    Summaries.Query counts =
+        db.create("", "SELECT count(v) INTO root.s.d(n) FROM root.r.plc.p GROUP BY (10s)");
     query.runAt(50);
+    counts.runAt(50);
+    String counted = rows("SELECT n FROM root.s.d");
 
     db.run("DELETE FROM root.r.** WHERE time < @25");
     query.runAt(60);
+    counts.runAt(60);
 
     assertThat(integrals()).isEqualTo("20=10.0 30=20.0 40=30.0");
     assertThat(rows("SELECT x FROM root.s.d")).isEqualTo(UNTOUCHED + " 50=30.0");
+    assertThat(rows("SELECT n FROM root.s.d WHERE time < @50")).isEqualTo(counted);
     assertThat(query.skipped()).isEmpty();
   }
 

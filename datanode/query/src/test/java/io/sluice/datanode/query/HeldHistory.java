@@ -25,6 +25,8 @@ public final class HeldHistory {
   private final Map<String, NavigableMap<Integer, Object>> series = new TreeMap<>();
   private final List<String> statements = new ArrayList<>();
 
+  private boolean deletesValues = true;
+
   public HeldHistory(long seed) {
     this.random = new Random(seed);
     for (String pump : PUMPS) {
@@ -40,6 +42,12 @@ public final class HeldHistory {
       create(source + ".@online", "BOOLEAN");
     }
     create("root.s0.plc.@sequence", "INT64");
+  }
+
+  /** Deletes only gap series, because a DataNode adds points when it deletes held values. */
+  public HeldHistory keepingValues() {
+    deletesValues = false;
+    return this;
   }
 
   private void create(String path, String type) {
@@ -61,8 +69,11 @@ public final class HeldHistory {
       if (random.nextInt(6) == 0) {
         int from = random.nextInt(END);
         int to = from + random.nextInt(END / 3);
-        series.get(path).subMap(from, true, to, true).clear();
-        statements.add("DELETE FROM %s WHERE time >= %d AND time <= %d".formatted(path, from, to));
+        if (deletesValues || !TYPES.containsKey(name)) {
+          series.get(path).subMap(from, true, to, true).clear();
+          statements.add(
+              "DELETE FROM %s WHERE time >= %d AND time <= %d".formatted(path, from, to));
+        }
       }
     }
     List<String> all = List.copyOf(statements);
