@@ -299,6 +299,8 @@ struct PipeSelectionInfo {
   1: required list<string> patterns
   2: required i64 firstTimeMs // inclusive
   3: required i64 lastTimeMs  // inclusive
+  /** Whether the series bring those that record their gaps. Requires feature level 7. */
+  4: optional bool addsGaps
 }
 
 /** What a pipe sends, apart from its start time. Requires feature level 3. */
@@ -310,6 +312,8 @@ struct PipeScopeInfo {
   4: required bool syncProperties
   /** The selections that ALTER PIPE has replaced, oldest first. */
   5: optional list<PipeSelectionInfo> formerSelections
+  /** As in PipeSelectionInfo. */
+  6: optional bool addsGaps
 }
 
 struct PipeInfo {

@@ -32,9 +32,10 @@ public final class PipeScopeConverter {
     List<PipeSelectionInfo> former =
         info.isSetFormerSelections() ? info.getFormerSelections() : List.of();
     return new PipeScope(
-        new PipeSelection(
-            info.getPatterns().stream().map(PathPattern::parse).toList(),
-            new TimeRange(startTimeMs, info.getLastTimeMs())),
+        selection(
+            info.getPatterns(),
+            new TimeRange(startTimeMs, info.getLastTimeMs()),
+            info.isAddsGaps()),
         new PathPrefix(info.getPrefixNodes()),
         info.isSyncProperties(),
         former.stream().map(PipeScopeConverter::selection).toList());
@@ -42,15 +43,22 @@ public final class PipeScopeConverter {
 
   /** Returns the selection that a struct describes. */
   public static PipeSelection selection(PipeSelectionInfo info) {
-    return new PipeSelection(
-        info.getPatterns().stream().map(PathPattern::parse).toList(),
-        new TimeRange(info.getFirstTimeMs(), info.getLastTimeMs()));
+    return selection(
+        info.getPatterns(),
+        new TimeRange(info.getFirstTimeMs(), info.getLastTimeMs()),
+        info.isAddsGaps());
+  }
+
+  private static PipeSelection selection(List<String> patterns, TimeRange times, boolean addsGaps) {
+    var named = new PipeSelection(patterns.stream().map(PathPattern::parse).toList(), times);
+    return addsGaps ? named.withGaps() : named;
   }
 
   /** Returns the struct for a selection. */
   public static PipeSelectionInfo toWire(PipeSelection selection) {
     return new PipeSelectionInfo(
-        patterns(selection), selection.times().first(), selection.times().last());
+            patterns(selection), selection.times().first(), selection.times().last())
+        .setAddsGaps(selection.addsGaps());
   }
 
   /** Returns the struct for a scope, or null if the start time describes the scope completely. */
@@ -63,6 +71,7 @@ public final class PipeScopeConverter {
             scope.selection().times().last(),
             scope.prefix().nodes(),
             scope.syncProperties())
+        .setAddsGaps(scope.selection().addsGaps())
         .setFormerSelections(
             scope.formerSelections().stream().map(PipeScopeConverter::toWire).toList());
   }

@@ -134,12 +134,6 @@ public enum ProblemCode {
       InCause.PLAIN,
       60,
       "Correct the priority with ALTER SENDERS or ALTER PIPESINK."),
-  GAPS_NOT_SENT(
-      Origin.PIPE,
-      Severity.WARNING,
-      InCause.PLAIN,
-      60,
-      "Add the series to the selection with ALTER SENDERS or ALTER PIPE. If the receiver needs no gaps, silence this problem."),
   SELECTION(
       Origin.PIPE,
       Severity.CRITICAL,

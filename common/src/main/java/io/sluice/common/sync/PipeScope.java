@@ -48,6 +48,11 @@ public record PipeScope(
     return revision == revision() ? selection : formerSelections.get(revision);
   }
 
+  /** Returns whether any revision adds the series that record gaps. */
+  public boolean addsGaps() {
+    return selection.addsGaps() || formerSelections.stream().anyMatch(PipeSelection::addsGaps);
+  }
+
   /** Returns the next revision of this scope. */
   public PipeScope alteredTo(PipeSelection newSelection) {
     List<PipeSelection> former = new ArrayList<>(formerSelections);

@@ -3,17 +3,26 @@ package io.sluice.common.sync;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.path.PatternSet;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.value.GapPatterns;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The points that a pipe sends.
  *
  * @param patterns a series is selected if its path at the sender matches one of them
  * @param times the timestamps that are selected
+ * @param gapPatterns select the series that record the gaps of the others; see {@link #withGaps}
  */
-public record PipeSelection(List<PathPattern> patterns, TimeRange times) {
+public record PipeSelection(
+    List<PathPattern> patterns, TimeRange times, List<PathPattern> gapPatterns) {
+  /** The limits of a selection that a statement gives, on which the frames rely. */
+  private static final int PATTERNS_MAX = 1_000;
+
+  private static final int CHARS_MAX = 100_000;
+
   private static final PathPattern ALL_SERIES = PathPattern.parse("root.**");
 
   /** Selects every point. */
@@ -21,6 +30,40 @@ public record PipeSelection(List<PathPattern> patterns, TimeRange times) {
 
   public PipeSelection {
     patterns = List.copyOf(patterns);
+    gapPatterns = List.copyOf(gapPatterns);
+  }
+
+  /** Selects only the series that the patterns match. */
+  public PipeSelection(List<PathPattern> patterns, TimeRange times) {
+    this(patterns, times, List.of());
+  }
+
+  /** Returns this selection together with the gaps and qualities of its series (ADR 129). */
+  public PipeSelection withGaps() {
+    return new PipeSelection(patterns, times, GapPatterns.of(patterns));
+  }
+
+  /** Returns whether {@link #withGaps} has added series. */
+  public boolean addsGaps() {
+    return !gapPatterns.isEmpty();
+  }
+
+  /** Returns the patterns of all selected series. */
+  public List<PathPattern> allPatterns() {
+    return addsGaps() ? Stream.concat(patterns.stream(), gapPatterns.stream()).toList() : patterns;
+  }
+
+  /**
+   * Returns {@link #allPatterns} for a frame, without the added ones if they do not fit. Use it
+   * only where it is safe to name too few series.
+   */
+  public List<PathPattern> patternsForFrame() {
+    List<PathPattern> all = allPatterns();
+    boolean fits =
+        addsGaps()
+            && all.size() <= PATTERNS_MAX
+            && all.stream().mapToInt(pattern -> pattern.toString().length()).sum() <= CHARS_MAX;
+    return fits ? all : patterns;
   }
 
   /** Returns the selection of all series from a start time onward. */
@@ -30,7 +73,7 @@ public record PipeSelection(List<PathPattern> patterns, TimeRange times) {
 
   /** Returns a matcher for the paths of the selected series. Keep it for repeated use. */
   public PatternSet series() {
-    return new PatternSet(patterns);
+    return new PatternSet(allPatterns());
   }
 
   /** Returns whether a pattern could match a series of the database, now or later. */
@@ -49,15 +92,16 @@ public record PipeSelection(List<PathPattern> patterns, TimeRange times) {
    */
   public boolean includesSeriesOf(PipeSelection other, String database) {
     PathPattern everySeries = PathPattern.parse(database + ".**");
-    Set<PathPattern> own = new HashSet<>(patterns);
+    Set<PathPattern> own = new HashSet<>(allPatterns());
     return includes(everySeries)
-        || other.patterns.stream()
+        || other.allPatterns().stream()
             .filter(everySeries::overlaps)
             .allMatch(pattern -> own.contains(pattern) || includes(pattern));
   }
 
   private boolean includes(PathPattern other) {
-    return patterns.stream().anyMatch(pattern -> pattern.includes(other));
+    return Stream.concat(patterns.stream(), gapPatterns.stream())
+        .anyMatch(pattern -> pattern.includes(other));
   }
 
   /** Like {@link #includesSeriesOf}, but also compares the times. */

@@ -49,10 +49,14 @@ public final class Quality {
     return name.isEmpty() || PathPattern.plain(name) ? name : "`" + name + "`";
   }
 
+  /** Returns whether a measurement describes all series at and below its device. */
+  public static boolean isOfSource(String measurement) {
+    return measurement.equals(ONLINE) || measurement.equals(SEQUENCE);
+  }
+
   /** Returns whether a measurement is one of these series. */
   public static boolean isReserved(String measurement) {
-    return measurement.equals(ONLINE)
-        || measurement.equals(SEQUENCE)
+    return isOfSource(measurement)
         || measurement.endsWith(SUFFIX)
         || measurement.endsWith(SUFFIX + "`");
   }

@@ -21,6 +21,7 @@ import io.sluice.common.thread.Backoff;
 import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
+import io.sluice.confignode.core.command.AddGapSeries;
 import io.sluice.confignode.core.command.Command;
 import io.sluice.confignode.core.command.NodeCommand;
 import io.sluice.confignode.core.command.PipeRequest;
@@ -331,10 +332,17 @@ public final class LeaderTasks implements AutoCloseable {
     balancer.tick();
     members.tick();
     pipes.tick();
+    context.tasks().start("The addition of gap series to the pipes", this::addGapSeries);
     pipeHealth.tick(group.image());
     continuousQueries.tick();
     senders.tick(health.anyAnsweredWithin(LISTENING_MS_MAX));
     context.tasks().endTick();
+  }
+
+  private Reconciler.Outcome addGapSeries()
+      throws StatusException, NotLeadingException, InterruptedException {
+    context.decide(new AddGapSeries());
+    return Reconciler.Outcome.DONE;
   }
 
   /** Lets the next leader tell the nodes that are down from those that it has not heard yet. */

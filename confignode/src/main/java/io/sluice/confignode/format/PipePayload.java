@@ -16,10 +16,14 @@ import java.util.List;
 final class PipePayload {
   static final int PIPE_SET = 10;
   static final int PIPE_WITH_SCOPE_SET = 49;
+  static final int PIPE_WITH_GAPS_SET = 175;
 
   private PipePayload() {}
 
   static int type(Pipe pipe) {
+    if (pipe.scope().addsGaps()) {
+      return PIPE_WITH_GAPS_SET;
+    }
     return pipe.scope().isStartTimeOnly() ? PIPE_SET : PIPE_WITH_SCOPE_SET;
   }
 
@@ -44,47 +48,56 @@ final class PipePayload {
         FieldBytes.readText(in),
         FieldBytes.readText(in),
         in.readLong(),
-        type == PIPE_SET ? PipeScope.from(in.readLong()) : readScope(in),
+        type == PIPE_SET
+            ? PipeScope.from(in.readLong())
+            : readScope(in, type == PIPE_WITH_GAPS_SET),
         in.readBoolean(),
         FieldBytes.readCode(in, Pipe.Status.values(), Pipe.Status::code),
         in.readLong());
   }
 
   private static void writeScope(DataOutput out, PipeScope scope) throws IOException {
-    writeSelection(out, scope.selection());
+    boolean flagged = scope.addsGaps();
+    writeSelection(out, scope.selection(), flagged);
     FieldBytes.writeTexts(out, scope.prefix().nodes());
     out.writeBoolean(scope.syncProperties());
     out.writeInt(scope.formerSelections().size());
     for (PipeSelection former : scope.formerSelections()) {
-      writeSelection(out, former);
+      writeSelection(out, former, flagged);
     }
   }
 
-  private static PipeScope readScope(DataInput in) throws IOException {
+  private static PipeScope readScope(DataInput in, boolean flagged) throws IOException {
     return new PipeScope(
-        readSelection(in),
+        readSelection(in, flagged),
         new PathPrefix(FieldBytes.readTexts(in)),
         in.readBoolean(),
-        readSelections(in));
+        readSelections(in, flagged));
   }
 
-  private static List<PipeSelection> readSelections(DataInput in) throws IOException {
+  private static List<PipeSelection> readSelections(DataInput in, boolean flagged)
+      throws IOException {
     int count = FieldBytes.readCount(in, FieldBytes.LIST_ENTRIES_MAX);
     List<PipeSelection> selections = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      selections.add(readSelection(in));
+      selections.add(readSelection(in, flagged));
     }
     return selections;
   }
 
-  private static void writeSelection(DataOutput out, PipeSelection selection) throws IOException {
+  private static void writeSelection(DataOutput out, PipeSelection selection, boolean flagged)
+      throws IOException {
     FieldBytes.writeTexts(out, selection.patterns().stream().map(PathPattern::toString).toList());
     out.writeLong(selection.times().first());
     out.writeLong(selection.times().last());
+    if (flagged) {
+      out.writeBoolean(selection.addsGaps());
+    }
   }
 
-  private static PipeSelection readSelection(DataInput in) throws IOException {
+  private static PipeSelection readSelection(DataInput in, boolean flagged) throws IOException {
     List<PathPattern> patterns = FieldBytes.readTexts(in).stream().map(PathPattern::parse).toList();
-    return new PipeSelection(patterns, new TimeRange(in.readLong(), in.readLong()));
+    var named = new PipeSelection(patterns, new TimeRange(in.readLong(), in.readLong()));
+    return flagged && in.readBoolean() ? named.withGaps() : named;
   }
 }

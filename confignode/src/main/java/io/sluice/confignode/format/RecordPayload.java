@@ -371,7 +371,7 @@ final class RecordPayload {
       case MovedSinkPayload.MOVED_PIPE_SINK_SET ->
           new MetadataRecord.PipeSinkSet(MovedSinkPayload.read(in));
       case PIPE_SINK_GONE -> new MetadataRecord.PipeSinkGone(FieldBytes.readText(in));
-      case PipePayload.PIPE_SET, PipePayload.PIPE_WITH_SCOPE_SET ->
+      case PipePayload.PIPE_SET, PipePayload.PIPE_WITH_SCOPE_SET, PipePayload.PIPE_WITH_GAPS_SET ->
           new MetadataRecord.PipeSet(PipePayload.read(in, type));
       case PIPE_GONE -> new MetadataRecord.PipeGone(in.readLong(), in.readLong());
       case PROCEDURE_SET -> new MetadataRecord.ProcedureSet(FieldBytes.readProcedure(in));

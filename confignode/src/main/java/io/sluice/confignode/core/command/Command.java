@@ -9,7 +9,8 @@ import java.util.Optional;
 
 /** A wish to change the cluster. Carries everything its decision needs besides image and time. */
 public sealed interface Command
-    permits AddReceipt,
+    permits AddGapSeries,
+        AddReceipt,
         BackupCommand,
         BalanceCommand,
         ContinuousQueryCommand,

@@ -64,7 +64,7 @@ public sealed interface PipeRequest {
               pipe,
               sink,
               nowMs,
-              scope,
+              scope.with(AddGapSeries.supportedBy(image, scope.selection())),
               syncDeletions,
               Pipe.Status.STOP,
               image.pipes().version() + 1);
@@ -142,7 +142,8 @@ public sealed interface PipeRequest {
         throw pipeError("PIPE [" + pipe + "] has been dropped and cannot be altered.");
       }
       PipeScope scope = existing.scope();
-      if (!scope.selection().equals(selection)) {
+      PipeSelection next = AddGapSeries.supportedBy(image, selection);
+      if (!scope.selection().equals(next)) {
         if (scope.revision() >= REVISIONS_MAX) {
           throw pipeError(
               "The selection of PIPE ["
@@ -151,7 +152,7 @@ public sealed interface PipeRequest {
                   + REVISIONS_MAX
                   + " times, which is the limit. Drop the pipe and create it again.");
         }
-        scope = scope.alteredTo(selection);
+        scope = scope.alteredTo(next);
       }
       return told(image, operation(), existing.with(scope), existing.status(), targets, nowMs);
     }

@@ -5,6 +5,7 @@ import io.sluice.common.config.UserRequirement;
 import io.sluice.common.credential.Verifier;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.value.Quality;
 import io.sluice.datanode.authority.EdgeHosts;
 import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.rights.CatalogRights;
@@ -99,11 +100,19 @@ public final class SendingUsers implements SenderUsers {
         .flatMap(
             operation ->
                 series.measurements().stream()
+                    .filter(measurement -> !covers(granted, operation, device, measurement))
                     .map(measurement -> path(device, measurement))
-                    .filter(path -> !granted.cover(operation, path))
                     .limit(1)
                     .map(path -> missing(granted, operation, path)))
         .findFirst();
+  }
+
+  /** The privilege for a series includes its qualities, which affect no other series. */
+  private static boolean covers(
+      Rights granted, Operation operation, List<String> device, String measurement) {
+    String subject = Quality.subjectOf(measurement);
+    return granted.cover(operation, path(device, measurement))
+        || (!subject.isEmpty() && granted.cover(operation, path(device, subject)));
   }
 
   /** Keeps the measurement as one node, so that dots in it cannot name another device. */

@@ -158,7 +158,8 @@ final class PipeReceivers implements Receiver.Reaching, SinkProbe {
           return OptionalLong.empty();
         }
         var question =
-            new Frame.UnselectedWanted(asker, file, scope.prefix(), scope.selection().patterns());
+            new Frame.UnselectedWanted(
+                asker, file, scope.prefix(), scope.selection().patternsForFrame());
         return OptionalLong.of(receiver.ask(question, Frame.Unselected.class).series());
       } catch (IOException e) {
         throw refused(e);

@@ -9,7 +9,6 @@ import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.TimeRange;
-import io.sluice.common.value.Quality;
 import io.sluice.datanode.request.SeriesRequest;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
@@ -20,11 +19,9 @@ import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.region.replica.LocalRegions;
 import io.sluice.sync.sender.config.PipeSpec;
 import io.sluice.sync.sender.core.Health;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
@@ -35,7 +32,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Warns of pipes whose selection or priority matches no series of the cluster, which is usually a
- * typing error, and of selections that omit the gaps of their series.
+ * typing error.
  */
 final class SelectionCheck implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("sync.sender");
@@ -113,7 +110,7 @@ final class SelectionCheck implements AutoCloseable {
               || matchesSeries(selection)
               || awaited.overlap(selection.patterns());
       Health health = matched ? checkPriorities(order) : NO_SERIES;
-      findings.accept(pipe.number(), health.equals(Health.NORMAL) ? checkGaps(selection) : health);
+      findings.accept(pipe.number(), health);
       long pauseMs = PAUSE_FACTOR * (clock.nowMs() - beganMs);
       checked.put(
           pipe.number(),
@@ -147,39 +144,9 @@ final class SelectionCheck implements AutoCloseable {
     return Health.NORMAL;
   }
 
-  /** Each node examines the series of its own replicas. */
-  private Health checkGaps(PipeSelection selection) throws StatusException {
-    if (selection.patterns().equals(PipeSelection.ALL.patterns())) {
-      return Health.NORMAL;
-    }
-    var request = new SeriesRequest(List.of(PathPattern.parse("root.**." + Quality.ONLINE)));
-    List<String> sources = new ArrayList<>();
-    for (String database : clusterRegions.databasesOf(selection.patterns())) {
-      for (RegionAccess region : clusterRegions.regions(database)) {
-        region.ask(request).forEach(online -> sources.add(online.device()));
-      }
-    }
-    var search = new UnselectedGaps(selection.series(), sources);
-    for (LocalRegion region : localRegions.all()) {
-      if (selection.overlapsDatabase(region.database())) {
-        for (Map.Entry<String, DeviceSchema> device : region.image().schema().entrySet()) {
-          Optional<UnselectedGaps.Omission> found =
-              search.in(device.getKey(), device.getValue().specs().keySet());
-          if (found.isPresent()) {
-            return Health.warning(
-                ProblemCode.GAPS_NOT_SENT,
-                "SELECTION: the pipe sends %s without %s, so the receiver cannot tell when the value is unknown."
-                    .formatted(found.get().series(), found.get().omitted()));
-          }
-        }
-      }
-    }
-    return Health.NORMAL;
-  }
-
   /** Searches the replicas on this node first, because a leader's answer lists every match. */
   private boolean matchesSeries(PipeSelection selection) throws StatusException {
-    PatternSet patterns = selection.series();
+    var patterns = new PatternSet(selection.patterns());
     List<LocalRegion> replicas =
         localRegions.all().stream()
             .filter(region -> selection.overlapsDatabase(region.database()))

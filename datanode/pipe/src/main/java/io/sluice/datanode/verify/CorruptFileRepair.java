@@ -99,7 +99,7 @@ public final class CorruptFileRepair {
       throws StatusException {
     TimeRange freed =
         FreedTimes.withDeletionsOf(
-                syncDeletions ? List.of() : pipe.scope().selection().patterns(), region)
+                syncDeletions ? List.of() : pipe.scope().selection().allPatterns(), region)
             .intersect(file.times())
             .span();
     long unexpired = verifier.completeFromMs(pipe.scope().startTimeMs(), database);

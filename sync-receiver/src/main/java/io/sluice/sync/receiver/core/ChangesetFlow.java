@@ -362,6 +362,8 @@ final class ChangesetFlow {
       loading(load.split(split.targets()), nowMs);
     } else if (answer instanceof SessionEvent.SplitFailed failed && applies(failed.end())) {
       loading(load.giveUp(failed.why(), failed.text()), nowMs);
+    } else if (answer instanceof SessionEvent.SeriesRejected rejected && applies(rejected.end())) {
+      loading(load.reject(rejected.series()), nowMs);
     } else if (answer instanceof SessionEvent.NotSplit not && applies(not.end())) {
       loading(ChangesetLoad.State.FAILED, nowMs);
     } else if (answer instanceof SessionEvent.PartLoaded part && applies(part.end())) {

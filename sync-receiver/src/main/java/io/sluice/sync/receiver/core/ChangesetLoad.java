@@ -103,6 +103,11 @@ final class ChangesetLoad {
     return steps.isEmpty() ? State.EVERYWHERE : State.PENDING;
   }
 
+  State reject(List<SeriesConflict> series) {
+    lastWord.accept(new Frame.Conflict(conflictIndex, series));
+    return State.FAILED;
+  }
+
   State giveUp(Refusal why, String text) {
     lastWord.accept(new Frame.Refused(why, text));
     return State.FAILED;

@@ -1,6 +1,7 @@
 package io.sluice.sync.receiver.core;
 
 import io.sluice.common.config.HostPort;
+import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.SharedDevice;
 import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.common.sync.frame.Frame;
@@ -62,13 +63,16 @@ public sealed interface SessionEvent {
   record Finished(long end, boolean good) implements SessionEvent {}
 
   /**
-   * Answer to {@link SessionEffect.Split}; the others are SplitFailed and NotSplit.
+   * Answer to {@link SessionEffect.Split}; the others are SplitFailed, SeriesRejected and NotSplit.
    *
    * @param targets that get a part
    */
   record Split(long end, List<UUID> targets) implements SessionEvent {}
 
   record SplitFailed(long end, Refusal why, String text) implements SessionEvent {}
+
+  /** The sender must continue without these series. */
+  record SeriesRejected(long end, List<SeriesConflict> series) implements SessionEvent {}
 
   /** The receiver takes on no more work: it is closing. */
   record NotSplit(long end) implements SessionEvent {}

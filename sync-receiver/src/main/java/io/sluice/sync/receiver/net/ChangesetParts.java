@@ -1,5 +1,6 @@
 package io.sluice.sync.receiver.net;
 
+import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.common.sync.frame.Frame;
@@ -12,6 +13,7 @@ import io.sluice.sync.receiver.core.SessionPositions.Step;
 import io.sluice.sync.receiver.port.ChangesetPart;
 import io.sluice.sync.receiver.port.ChangesetSplitter;
 import io.sluice.sync.receiver.port.CorruptChangesetException;
+import io.sluice.sync.receiver.port.DeviceSeries;
 import io.sluice.sync.receiver.port.LoadOutcome;
 import io.sluice.sync.receiver.port.SenderUsers.Act;
 import io.sluice.sync.receiver.port.TargetUnavailableException;
@@ -147,12 +149,17 @@ final class ChangesetParts {
 
   /** Checks the privileges for all parts before any is loaded. */
   private void found(long end, Act act, List<ChangesetPart> found) {
-    Frame.Refused refused =
-        identity.lacking(found.stream().flatMap(part -> part.changedSeries().stream()), act);
+    List<DeviceSeries> changed =
+        found.stream().flatMap(part -> part.changedSeries().stream()).toList();
+    Frame.Refused refused = identity.lacking(changed.stream(), act);
     if (refused != null) {
       found.forEach(ChangesetParts::close);
       unloaded();
-      session.accept(new SessionEvent.SplitFailed(end, refused.code(), refused.text()));
+      List<SeriesConflict> sources = identity.lackingOnlySources(changed, act);
+      session.accept(
+          sources.isEmpty()
+              ? new SessionEvent.SplitFailed(end, refused.code(), refused.text())
+              : new SessionEvent.SeriesRejected(end, sources));
       return;
     }
     found.forEach(part -> parts.put(part.target(), part));

@@ -4,16 +4,20 @@ import io.sluice.common.config.UserRequirement;
 import io.sluice.common.credential.Challenge;
 import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.credential.Verifier;
+import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.DigestSpans;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Refusal;
+import io.sluice.common.value.Quality;
 import io.sluice.sync.receiver.port.DeviceSeries;
 import io.sluice.sync.receiver.port.SenderUsers;
 import io.sluice.sync.receiver.port.SenderUsers.Act;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -156,6 +160,28 @@ final class SenderIdentity {
         .findFirst()
         .map(this::unprivileged)
         .orElse(null);
+  }
+
+  /**
+   * Returns each {@code @online} and {@code @sequence} for which the user lacks a privilege, unless
+   * it lacks one for another series too. A pipe sends them unasked, so they must not stop it. They
+   * are not accepted either, because they can also describe the series of other users.
+   */
+  List<SeriesConflict> lackingOnlySources(List<DeviceSeries> series, Act act) {
+    List<SeriesConflict> sources = new ArrayList<>();
+    for (DeviceSeries device : series) {
+      for (String name : device.measurements()) {
+        Optional<String> lack =
+            users.lacks(user(), new DeviceSeries(device.device(), List.of(name)), act);
+        if (lack.isPresent()) {
+          if (!proven || !Quality.isOfSource(name)) {
+            return List.of();
+          }
+          sources.add(new SeriesConflict(device.device(), name, unprivileged(lack.get()).text()));
+        }
+      }
+    }
+    return sources;
   }
 
   private Frame.Refused lackingToCompare(Frame.Asker asker, Stream<DigestPart> parts) {

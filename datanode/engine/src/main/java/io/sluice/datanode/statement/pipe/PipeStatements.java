@@ -137,7 +137,8 @@ public final class PipeStatements {
     } else if (statement instanceof PipeStatement.Alter alter) {
       features.get().require(Feature.PIPE_SCOPES);
       PipeSelection next = selection(alter.selection());
-      new NarrowingCheck(sent).require(alter.name(), next);
+      boolean addsGaps = features.get().supports(Feature.SELECTED_GAPS);
+      new NarrowingCheck(sent).require(alter.name(), addsGaps ? next.withGaps() : next);
       PipeSelectionInfo selection = PipeScopeConverter.toWire(next);
       RemoteFailure.check(configNode.call(node -> node.alterPipe(alter.name(), selection)));
     } else if (statement instanceof PipeStatement.Start start) {

@@ -38,7 +38,7 @@ public final class CoverageRules {
         scope.prefix(),
         scope.prefix().map(outlook.facts.database()),
         new PipeSelection(
-            scope.selection().patterns(), scope.selection().times().intersect(unexpired)),
+            scope.selection().patternsForFrame(), scope.selection().times().intersect(unexpired)),
         outlook
             .image
             .quarantine()

@@ -1,7 +1,10 @@
 package io.sluice.datanode.pipe.plan;
 
 import io.sluice.common.feature.Feature;
+import io.sluice.common.path.PatternSet;
+import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.value.Quality;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.defer.Deferral;
@@ -80,6 +83,22 @@ final class Outlook {
 
   PointFilter unquarantined(PointFilter filter, long end) {
     return filter.withoutQuarantined(quarantined, end);
+  }
+
+  /**
+   * Removes the quarantined series that the selection has added by itself. The pipe's user may lack
+   * the privilege to change them, which must not stop the pipe.
+   */
+  PointFilter withoutRejectedGapSeries(PointFilter filter) {
+    PipeSelection selection = wanted.scope().selection();
+    if (!selection.addsGaps() || quarantined.isEmpty()) {
+      return filter;
+    }
+    var named = new PatternSet(selection.patterns());
+    return filter.only(
+        key ->
+            !(Quality.isOfSource(key.measurement()) && quarantined.holds(key))
+                || named.matches(key.path()));
   }
 
   /** Returns a test for the series that were released at an index, if there are any. */

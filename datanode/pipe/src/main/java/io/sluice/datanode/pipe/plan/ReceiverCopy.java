@@ -1,13 +1,16 @@
 package io.sluice.datanode.pipe.plan;
 
+import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.TimeSet;
+import io.sluice.common.value.Quality;
 import io.sluice.storage.region.image.RegionImage;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -27,6 +30,7 @@ record ReceiverCopy(PipeSelection selection, Optional<Set<String>> devices) {
     TimeSet sent =
         TimeSet.of(sentTimes(pipe, image))
             .minus(pipe.report().map(report -> report.holdings().lost()).orElse(TimeSet.EMPTY));
+    List<PathPattern> freeable = freeable(pipe.scope().selection());
     return devicesByFirstKept(pipe, image, nowMs, precision).entrySet().stream()
         .flatMap(
             group ->
@@ -34,8 +38,16 @@ record ReceiverCopy(PipeSelection selection, Optional<Set<String>> devices) {
                     .map(
                         times ->
                             new ReceiverCopy(
-                                new PipeSelection(pipe.scope().selection().patterns(), times),
-                                group.getValue())));
+                                new PipeSelection(freeable, times), group.getValue())));
+  }
+
+  /** An added {@code @online} stays, because it also records the gaps of unselected series. */
+  private static List<PathPattern> freeable(PipeSelection selection) {
+    return Stream.concat(
+            selection.patterns().stream(),
+            selection.gapPatterns().stream()
+                .filter(added -> !added.lastNode().equals(Quality.ONLINE)))
+        .toList();
   }
 
   private static Map<Long, Optional<Set<String>>> devicesByFirstKept(

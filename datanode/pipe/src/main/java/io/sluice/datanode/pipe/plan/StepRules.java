@@ -55,7 +55,7 @@ final class StepRules {
           deletion.get().route(),
           new Plan.DeletedPoints(
               deletion.get(),
-              outlook.selections.filterAt(index),
+              outlook.withoutRejectedGapSeries(outlook.selections.filterAt(index)),
               false,
               outlook.selections.alteredAt()));
     }
@@ -118,7 +118,9 @@ final class StepRules {
     boolean sent =
         wanted.typeChanges()
             && !change.route().passes(wanted.receiver())
-            && outlook.selections.filterAt(index).includes(change.series());
+            && outlook
+                .withoutRejectedGapSeries(outlook.selections.filterAt(index))
+                .includes(change.series());
     return send(index, change.route(), sent ? new Plan.ChangedType(change) : new Plan.Nothing());
   }
 
@@ -138,7 +140,7 @@ final class StepRules {
 
   /** A later deletion may have replaced the one that the step repeats. */
   private Plan repeatedDeletion(SelectionStep step) {
-    PointFilter added = outlook.selections.filterOf(step);
+    PointFilter added = outlook.withoutRejectedGapSeries(outlook.selections.filterOf(step));
     return deletionAt(step.deletionIndex())
         .map(at -> send(step.index(), at.route(), new Plan.DeletedPoints(at, added, true, 0)))
         .orElseGet(() -> send(step.index(), Route.HERE, new Plan.Nothing()));

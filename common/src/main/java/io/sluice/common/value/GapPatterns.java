@@ -1,0 +1,41 @@
+package io.sluice.common.value;
+
+import io.sluice.common.path.PathPattern;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Finds the series that record when others are unknown, from their patterns alone (ADR 129). */
+public final class GapPatterns {
+  private GapPatterns() {}
+
+  /**
+   * Returns what must be added to some patterns, so that they also match the qualities of their
+   * series, and each {@code @online} and {@code @sequence} at and above their possible devices.
+   */
+  public static List<PathPattern> of(List<PathPattern> patterns) {
+    Set<PathPattern> added = new LinkedHashSet<>();
+    for (PathPattern pattern : patterns) {
+      if (!Quality.isReserved(pattern.lastNode())) {
+        Stream.concat(Stream.of(qualitiesOf(pattern)), sourcesOf(pattern))
+            .filter(other -> !pattern.includes(other))
+            .forEach(added::add);
+      }
+    }
+    patterns.forEach(added::remove);
+    return List.copyOf(added);
+  }
+
+  private static PathPattern qualitiesOf(PathPattern pattern) {
+    String name = pattern.lastNode();
+    return name.endsWith("*") ? pattern : pattern.sibling(Quality.measurementOf(name));
+  }
+
+  private static Stream<PathPattern> sourcesOf(PathPattern pattern) {
+    return IntStream.range(2, pattern.nodes().size())
+        .mapToObj(size -> PathPattern.of(pattern.nodes().subList(0, size)))
+        .flatMap(level -> Stream.of(level.child(Quality.ONLINE), level.child(Quality.SEQUENCE)));
+  }
+}
