@@ -1,6 +1,7 @@
 package io.sluice.datanode.query.held;
 
 import io.sluice.common.value.Quality;
+import io.sluice.common.value.QualityMarks;
 import io.sluice.sql.statement.Hold;
 import java.util.OptionalLong;
 import org.apache.tsfile.block.column.Column;
@@ -22,6 +23,11 @@ public final class HeldValue {
   private long time;
   private boolean bad;
 
+  /** The last time until which a {@linkplain QualityMarks mark} lets the value hold. */
+  private long markedUntil = Long.MAX_VALUE;
+
+  private boolean repeated;
+
   /**
    * Creates the state before the first point.
    *
@@ -37,6 +43,8 @@ public final class HeldValue {
 
   /** Takes a point. The quality and the {@code @online} of the same timestamp must follow it. */
   public void takeValue(long timestamp, Column column, int position) {
+    markedUntil = Long.MAX_VALUE;
+    repeated = false;
     time = timestamp;
     values = column;
     row = position;
@@ -44,8 +52,12 @@ public final class HeldValue {
   }
 
   /** A good quality does not bring a value back, because only a new point says what it is. */
-  public void takeQuality(double quality) {
+  public void takeQuality(long timestamp, double quality) {
     bad |= Quality.isUnknown(quality);
+    repeated |= timestamp == time && QualityMarks.isRepeated(quality);
+    if (QualityMarks.isLast(quality)) {
+      markedUntil = Math.min(markedUntil, timestamp);
+    }
   }
 
   public void takeOnline(int source, boolean online) {
@@ -67,11 +79,12 @@ public final class HeldValue {
 
   /** Returns the last time at which a known value stays so if no further point arrives. */
   long knownUntil() {
+    long limit = Math.min(horizon, markedUntil);
     if (offlineCount > 0) {
-      return Math.min(horizon, time);
+      return Math.min(limit, repeated ? time - 1 : time);
     }
     boolean expires = ticksMax != Hold.UNLIMITED && time <= Long.MAX_VALUE - ticksMax;
-    return expires ? Math.min(horizon, time + ticksMax - 1) : horizon;
+    return expires ? Math.min(limit, time + ticksMax - 1) : limit;
   }
 
   /** Returns whether any new value would be known until a time. */

@@ -1,6 +1,7 @@
 package io.sluice.datanode.query.held;
 
 import io.sluice.common.value.Quality;
+import io.sluice.common.value.QualityMarks;
 import io.sluice.datanode.query.expression.Nulls;
 import java.util.Arrays;
 import java.util.function.LongConsumer;
@@ -79,7 +80,8 @@ final class InputTrack {
 
   private boolean beginsGap(Column quality, Column[] online) {
     for (int row = 0; quality != null && row < times.length; row++) {
-      if (!quality.isNull(row) && Quality.isUnknown(quality.getDouble(row))) {
+      double code = quality.isNull(row) ? Quality.GOOD : quality.getDouble(row);
+      if (Quality.isUnknown(code) || QualityMarks.isLast(code)) {
         return true;
       }
     }
@@ -96,7 +98,7 @@ final class InputTrack {
         position = row;
       }
       if (quality != null && !quality.isNull(row)) {
-        state.takeQuality(quality.getDouble(row));
+        state.takeQuality(times[row], quality.getDouble(row));
       }
       for (int source = 0; source < online.length; source++) {
         if (!online[source].isNull(row)) {

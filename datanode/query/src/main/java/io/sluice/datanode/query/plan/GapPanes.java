@@ -4,6 +4,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.TimeSet;
 import io.sluice.common.value.Quality;
+import io.sluice.common.value.QualityMarks;
 import io.sluice.datanode.query.held.HeldValue;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.read.RowBlocks;
@@ -55,10 +56,12 @@ final class GapPanes {
       if (least.isNull(row)) {
         return false;
       }
-      return isOnline()
-          ? !least.getBoolean(row)
-          : Quality.includesUnknown(
-              least.getDouble(row), block.getColumn(column + 1).getDouble(row));
+      if (isOnline()) {
+        return !least.getBoolean(row);
+      }
+      double greatest = block.getColumn(column + 1).getDouble(row);
+      return Quality.includesUnknown(least.getDouble(row), greatest)
+          || QualityMarks.includesMarked(least.getDouble(row), greatest);
     }
 
     void take(TimeRange pane, TsBlock block, int column, int row) {

@@ -62,7 +62,7 @@ record HeldStates(ClusterRegions regions, GapSeries gaps, Hold hold) {
       return;
     }
     double latest = last.value().getDouble(0);
-    state.takeQuality(latest);
+    state.takeQuality(last.time(), latest);
     if (last.time() == from || Quality.isUnknown(latest)) {
       return;
     }
@@ -71,7 +71,7 @@ record HeldStates(ClusterRegions regions, GapSeries gaps, Hold hold) {
     try (RowBlocks rows = plan.open(new TimeRange(from, last.time()), /* descending= */ false, 0)) {
       for (TsBlock block = rows.next(); block != null; block = rows.next()) {
         for (int row = 0; row < block.getPositionCount(); row++) {
-          state.takeQuality(block.getColumn(0).getDouble(row));
+          state.takeQuality(block.getTimeByIndex(row), block.getColumn(0).getDouble(row));
         }
       }
     }
