@@ -52,4 +52,17 @@ class PipePayloadTest {
     assertThat(PipePayload.read(new DataInputStream(new ByteArrayInputStream(golden)), 49))
         .isEqualTo(pipe);
   }
+
+  @Test
+  void eachRevisionRecordsWhetherItAddsGapSeries() throws IOException {
+    var named = new PipeSelection(List.of(PathPattern.parse("root.a.kw")), TimeRange.ALL);
+    Pipe pipe = pipe(new PipeScope(named, PathPrefix.NONE, false).alteredTo(named.withGaps()));
+    var bytes = new ByteArrayOutputStream();
+
+    PipePayload.write(new DataOutputStream(bytes), pipe);
+
+    assertThat(PipePayload.type(pipe)).isEqualTo(175);
+    var in = new DataInputStream(new ByteArrayInputStream(bytes.toByteArray()));
+    assertThat(PipePayload.read(in, 175)).isEqualTo(pipe);
+  }
 }

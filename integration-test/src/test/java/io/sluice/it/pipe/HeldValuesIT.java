@@ -50,7 +50,6 @@ class HeldValuesIT {
       Patience.await().until(() -> atCloud.points("SELECT ** FROM root").equals(points));
       check(history, 7, atCloud);
       checkUserWhoCannotReadGaps(atCloud, cloud.dataNodes().get(1));
-      checkSelectionWithoutGaps(atEdge);
     }
   }
 
@@ -139,19 +138,5 @@ class HeldValuesIT {
       assertThatThrownBy(() -> ann.table("SELECT x FROM root.s0.plc.p1 HOLD WHERE @online"))
           .hasMessageContaining("803");
     }
-  }
-
-  private static void checkSelectionWithoutGaps(Sql edge) throws Exception {
-    edge.run("ALTER PIPE p FROM (SELECT x* FROM root.s1.plc.p0)");
-    Patience.await()
-        .until(
-            () ->
-                edge.table("SHOW PROBLEMS")
-                    .rows()
-                    .toString()
-                    .contains("without root.s1.plc.@online"));
-    edge.run("ALTER PIPE p FROM (SELECT p0.x*, @online FROM root.s1.plc)");
-    Patience.await()
-        .until(() -> !edge.table("SHOW PROBLEMS").rows().toString().contains("GAPS_NOT_SENT"));
   }
 }

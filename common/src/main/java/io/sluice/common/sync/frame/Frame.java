@@ -524,8 +524,18 @@ public sealed interface Frame {
     }
   }
 
-  /** Asks for the first points of a series in a time range. */
-  record PointsWanted(StoredSeries series, TimeRange times) implements FromSender, History {}
+  /**
+   * Asks for the first points of a series in a time range.
+   *
+   * @param latest if it is positive, the range is first narrowed to so many of its last points.
+   *     Since version 8.
+   */
+  record PointsWanted(StoredSeries series, TimeRange times, int latest)
+      implements FromSender, History {
+    public PointsWanted(StoredSeries series, TimeRange times) {
+      this(series, times, 0);
+    }
+  }
 
   /** Answers {@link PointsWanted}; later points follow unless it is complete. */
   record Points(ByteBuffer points, boolean complete) implements FromReceiver, History {}

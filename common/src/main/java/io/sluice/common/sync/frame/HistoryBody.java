@@ -19,13 +19,16 @@ final class HistoryBody {
   private static final int SERIES = 0x3B;
   private static final int POINTS_WANTED = 0x3C;
   static final int POINTS = 0x3D;
+  private static final int LATEST_POINTS_WANTED = 0x3E;
   static final int UPLOAD = 0x7A;
   private static final int UPLOADED = 0x7B;
 
   private HistoryBody() {}
 
   static boolean isFor(int type) {
-    return (type >= SERIES_WANTED && type <= POINTS) || type == UPLOAD || type == UPLOADED;
+    return (type >= SERIES_WANTED && type <= LATEST_POINTS_WANTED)
+        || type == UPLOAD
+        || type == UPLOADED;
   }
 
   static int type(Frame.History frame) {
@@ -37,8 +40,10 @@ final class HistoryBody {
       return UPLOAD;
     } else if (frame instanceof Frame.Uploaded) {
       return UPLOADED;
+    } else if (frame instanceof Frame.PointsWanted wanted) {
+      return wanted.latest() > 0 ? LATEST_POINTS_WANTED : POINTS_WANTED;
     }
-    return frame instanceof Frame.PointsWanted ? POINTS_WANTED : POINTS;
+    return POINTS;
   }
 
   static void write(Frame.History frame, DataOutput out) throws IOException {
@@ -54,6 +59,9 @@ final class HistoryBody {
     } else if (frame instanceof Frame.PointsWanted wanted) {
       write(wanted.series(), out);
       DigestBody.write(wanted.times(), out);
+      if (wanted.latest() > 0) {
+        out.writeShort(wanted.latest());
+      }
     } else if (frame instanceof Frame.Points page) {
       out.writeBoolean(page.complete());
       write(page.points(), out);
@@ -92,6 +100,8 @@ final class HistoryBody {
       case SERIES_WANTED -> new Frame.SeriesWanted(in.readUTF(), in.readUTF());
       case SERIES -> readSeriesPage(in);
       case POINTS_WANTED -> new Frame.PointsWanted(readSeries(in), DigestBody.readSpan(in));
+      case LATEST_POINTS_WANTED ->
+          new Frame.PointsWanted(readSeries(in), DigestBody.readSpan(in), in.readUnsignedShort());
       case UPLOAD -> readUpload(in);
       case UPLOADED -> new Frame.Uploaded(in.readLong(), in.readLong());
       default -> {

@@ -450,6 +450,7 @@ class FrameBytesTest {
         new Frame.SeriesWanted("root.a", "root.a.d.s"),
         new Frame.Series(List.of(series), true),
         new Frame.PointsWanted(series, times),
+        new Frame.PointsWanted(series, times, 2),
         new Frame.Points(content, true),
         new Frame.UnselectedWanted(
             new Frame.Asker(SOURCE, 3, "root.a"),

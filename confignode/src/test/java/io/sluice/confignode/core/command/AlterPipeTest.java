@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.common.feature.Feature;
+import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.PipeSelection;
+import io.sluice.common.time.TimeRange;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.core.metadata.Pipe;
@@ -50,5 +52,27 @@ class AlterPipeTest {
     }
     assertThatThrownBy(() -> alter(101, true))
         .hasMessageContaining("100 times, which is the limit");
+  }
+
+  @Test
+  void aPipeGetsItsGapSeriesOnceAllNodesAreUpgraded() throws StatusException {
+    var named = new PipeSelection(List.of(PathPattern.parse("root.a.**.kw")), TimeRange.ALL);
+    Command alter = new PipeCommand.Begin(new PipeRequest.Alter("p", named), new TreeSet<>());
+    image = image.replay(alter.decide(image, 0));
+    image = image.replay(new PipeCommand.End(1, true).decide(image, 0));
+    Pipe before = image.pipes().pipe("p").orElseThrow();
+    assertThat(before.scope().selection()).isEqualTo(named);
+    assertThat(new AddGapSeries().decide(image, 0)).isEmpty();
+
+    image =
+        image.replay(List.of(new MetadataRecord.FeatureLevelSet(Feature.SELECTED_GAPS.level())));
+    image = image.replay(new AddGapSeries().decide(image, 0));
+
+    Pipe after = image.pipes().pipe("p").orElseThrow();
+    assertThat(after.scope()).isEqualTo(before.scope().alteredTo(named.withGaps()));
+    assertThat(after.changedAt()).isGreaterThan(before.changedAt());
+    assertThat(new AddGapSeries().decide(image, 0)).isEmpty();
+    assertThat(image.replay(alter.decide(image, 0)).pipes().pipe("p").orElseThrow().scope())
+        .isEqualTo(after.scope());
   }
 }

@@ -75,9 +75,7 @@ final class HistoryHandler {
 
   private Frame.FromReceiver points(Frame.PointsWanted wanted) throws TargetUnavailableException {
     Frame.Refused refused = refusalToRead(wanted.series());
-    return refused != null
-        ? refused
-        : host.cluster().history().points(wanted.series(), wanted.times());
+    return refused != null ? refused : host.cluster().history().points(wanted);
   }
 
   private Frame.Refused refusalToRead(StoredSeries series) {

@@ -2,7 +2,6 @@ package io.sluice.sync.receiver.port;
 
 import io.sluice.common.sync.StoredSeries;
 import io.sluice.common.sync.frame.Frame;
-import io.sluice.common.time.TimeRange;
 import java.util.List;
 
 /** Reads what the receiving cluster stores. Checks no privileges. Calls may block. Thread-safe. */
@@ -15,5 +14,5 @@ public interface TargetHistory {
    *
    * @return a POINTS frame, or a refusal if the points cannot be sent
    */
-  Frame.FromReceiver points(StoredSeries series, TimeRange times) throws TargetUnavailableException;
+  Frame.FromReceiver points(Frame.PointsWanted wanted) throws TargetUnavailableException;
 }

@@ -481,7 +481,7 @@ public final class FakeTargetCluster implements TargetCluster, ChangesetSplitter
       }
 
       @Override
-      public Frame.FromReceiver points(StoredSeries series, TimeRange times) {
+      public Frame.FromReceiver points(Frame.PointsWanted wanted) {
         return new Frame.Points(ByteBuffer.allocate(3), true);
       }
     };

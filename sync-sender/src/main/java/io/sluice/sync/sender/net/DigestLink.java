@@ -184,7 +184,7 @@ public final class DigestLink implements AutoCloseable {
       String text = named() + " refuses: " + refused.text();
       throw switch (refused.code()) {
         case UNAVAILABLE, STOPPING, TOO_MANY_CONNECTIONS -> new LinkLostException(text);
-        default -> new IOException(text);
+        default -> new QuestionRefusedException(text);
       };
     }
     return frame;

@@ -1,28 +1,33 @@
 package io.sluice.datanode.pipe.fetch;
 
 import io.sluice.common.feature.Feature;
+import io.sluice.common.path.PatternSet;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.StoredSeries;
-import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.common.time.TimeRange;
+import io.sluice.datanode.pipe.held.CopiedRange;
+import io.sluice.datanode.pipe.held.HeldPoints;
 import io.sluice.datanode.pipe.incoming.CatalogHistory;
-import io.sluice.datanode.pipe.incoming.PointPage;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.task.TaskProgress;
 import io.sluice.storage.point.ExactConversion;
 import io.sluice.storage.point.PointBatch;
+import io.sluice.storage.point.SeriesInfo;
+import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.tsfile.write.SealedFileWriter;
 import io.sluice.sync.receiver.port.TargetUnavailableException;
 import io.sluice.sync.sender.SyncSender;
 import io.sluice.sync.sender.net.ReceiverQuestions;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Copies a time range from a pipe's receiver, series by series. Thread-safe. */
 public final class HistoryFetch implements ReceiverHistory {
@@ -46,21 +51,47 @@ public final class HistoryFetch implements ReceiverHistory {
     // An older leader would load the points without looking for concurrent writes.
     regions.features().require(Feature.FETCH);
     try (ReceiverQuestions receiver = sender.compare(pipeNumber, List::of)) {
-      Map<StoredSeries, StoredSeries> remoteByLocal = listSeries(receiver, scope);
-      requireCompatible(remoteByLocal);
+      var remote = new ReceiverSeries(receiver, scope.prefix());
+      PatternSet selected = scope.selection().series();
+      List<SeriesInfo> fetched =
+          remote.list().stream().filter(series -> selected.matches(series.key().path())).toList();
+      Map<SeriesKey, SeriesInfo> local =
+          new CatalogHistory(regions)
+              .seriesBelow("root").stream()
+                  .map(SeriesInfo::of)
+                  .collect(Collectors.toMap(SeriesInfo::key, series -> series));
+      requireCompatible(fetched, local);
+      var here =
+          new HeldPoints(
+              key -> Optional.ofNullable(local.get(key)),
+              HeldPoints.scanning(device -> request -> regions.regionOf(device).scan(request)));
+      var range = new CopiedRange(remote.states(), here, times);
+      Map<SeriesInfo, TimeRange> copied = new LinkedHashMap<>();
+      for (SeriesInfo series : fetched) {
+        progress.report(copied.size() + " of " + fetched.size() + " series examined");
+        var unexpired = new TimeRange(regions.firstShownTime(series.device()), Long.MAX_VALUE);
+        copied.put(series, range.add(series).intersect(unexpired));
+      }
       FetchedPoints points = new FetchedPoints(regions, writer, scratch, receiver.receiver());
+      store(range.before(), points);
       var start = new FetchStart(regions, receiver, times.first());
       int done = 0;
-      for (Map.Entry<StoredSeries, StoredSeries> series : remoteByLocal.entrySet()) {
-        long firstUnexpiredTime = regions.firstShownTime(series.getKey().device());
-        TimeRange left = times.intersect(new TimeRange(firstUnexpiredTime, Long.MAX_VALUE));
-        while (!left.empty()) {
-          progress.report(done + " of " + remoteByLocal.size() + " series");
-          left = fetchPage(receiver, series.getValue(), left, series.getKey(), start, points);
-        }
-        done++;
+      for (SeriesInfo series : fetched) {
+        String status = done++ + " of " + fetched.size() + " series";
+        progress.report(status);
+        remote.pages(
+            series,
+            copied.get(series),
+            0,
+            (asked, page) -> {
+              progress.report(status);
+              start.check(series.stored(), remote.remote(series), asked, page);
+              points.add(series.stored(), page);
+              return true;
+            });
       }
       points.flush();
+      store(range.after(), points);
       return new Fetched(done, points.stored(), points.skipped(), receiver.exchangedBytes());
     } catch (IOException | TargetUnavailableException e) {
       throw new StatusException(
@@ -70,36 +101,20 @@ public final class HistoryFetch implements ReceiverHistory {
     }
   }
 
-  /** Returns the receiver's series that the pipe would send, by their form at this cluster. */
-  private static Map<StoredSeries, StoredSeries> listSeries(
-      ReceiverQuestions receiver, PipeScope scope) throws IOException {
-    String prefix = scope.prefix().toString();
-    Map<StoredSeries, StoredSeries> remoteByLocal = new LinkedHashMap<>();
-    String afterPath = "";
-    Frame.Series page;
-    do {
-      page = receiver.ask(new Frame.SeriesWanted(prefix, afterPath), Frame.Series.class);
-      for (StoredSeries remote : page.series()) {
-        afterPath = remote.path();
-        StoredSeries local = remote.withDevice(scope.prefix().unmap(remote.device()));
-        if (remote.device().startsWith(prefix + ".")
-            && scope.selection().patterns().stream().anyMatch(one -> one.matches(local.path()))) {
-          remoteByLocal.put(local, remote);
-        }
-      }
-    } while (!page.complete());
-    return remoteByLocal;
+  private static void store(List<SeriesPoints> columns, FetchedPoints points)
+      throws StatusException, IOException {
+    for (SeriesPoints column : columns) {
+      points.add(column.series(), PointBatch.of(column));
+    }
+    points.flush();
   }
 
   /** Fails before anything is stored if a local series could not take the receiver's points. */
-  private void requireCompatible(Map<StoredSeries, StoredSeries> remoteByLocal)
-      throws StatusException, TargetUnavailableException {
-    Map<String, StoredSeries> byPath = new HashMap<>();
-    for (StoredSeries existing : new CatalogHistory(regions).seriesBelow("root")) {
-      byPath.put(existing.path(), existing);
-    }
-    for (StoredSeries series : remoteByLocal.keySet()) {
-      StoredSeries existing = byPath.getOrDefault(series.path(), series);
+  private static void requireCompatible(List<SeriesInfo> fetched, Map<SeriesKey, SeriesInfo> local)
+      throws StatusException {
+    for (SeriesInfo info : fetched) {
+      StoredSeries series = info.stored();
+      StoredSeries existing = local.getOrDefault(info.key(), info).stored();
       if (!ExactConversion.convertible(series.type(), existing.type())) {
         throw conflict(
             series,
@@ -113,30 +128,5 @@ public final class HistoryFetch implements ReceiverHistory {
         StatusCode.PIPE_ERROR,
         "Cannot fetch %s because %s. Nothing was fetched. Widen the series, or export and delete it at one end."
             .formatted(series.path(), cause));
-  }
-
-  /** Fetches the first page of {@code times} and returns the rest of the range. */
-  private static TimeRange fetchPage(
-      ReceiverQuestions receiver,
-      StoredSeries remote,
-      TimeRange times,
-      StoredSeries local,
-      FetchStart start,
-      FetchedPoints points)
-      throws IOException, StatusException {
-    Frame.Points page = receiver.ask(new Frame.PointsWanted(remote, times), Frame.Points.class);
-    PointBatch batch = PointPage.decode(remote.type(), page.points());
-    if (batch.count() == 0) {
-      return TimeRange.NONE;
-    }
-    if (!times.contains(batch.range())) {
-      throw new IOException("it sent points outside the requested time range");
-    }
-    start.check(local, remote, times, batch);
-    points.add(local, batch);
-    long last = batch.range().last();
-    return page.complete() || last == times.last()
-        ? TimeRange.NONE
-        : new TimeRange(last + 1, times.last());
   }
 }

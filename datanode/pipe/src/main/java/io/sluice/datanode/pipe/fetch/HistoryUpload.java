@@ -1,14 +1,22 @@
 package io.sluice.datanode.pipe.fetch;
 
 import io.sluice.common.feature.Feature;
+import io.sluice.common.path.PatternSet;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.PathPrefix;
+import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.sync.StoredSeries;
 import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.TimeSet;
+import io.sluice.common.time.WallClock;
+import io.sluice.datanode.pipe.held.CopiedRange;
+import io.sluice.datanode.pipe.held.HeldPoints;
+import io.sluice.datanode.pipe.held.HeldSchema;
+import io.sluice.datanode.pipe.held.StartState;
 import io.sluice.datanode.pipe.incoming.CatalogHistory;
 import io.sluice.datanode.pipe.incoming.PointPage;
 import io.sluice.datanode.request.SeriesRequest;
@@ -16,18 +24,29 @@ import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.datanode.task.TaskProgress;
 import io.sluice.datanode.verify.FreedTimes;
+import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
+import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.sync.sender.SyncSender;
+import io.sluice.sync.sender.net.QuestionRefusedException;
 import io.sluice.sync.sender.net.ReceiverQuestions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Sends the points that FETCH SENDERS asks for to a pipe's receiver. Thread-safe. */
 public final class HistoryUpload {
+  private static final Logger LOG = LoggerFactory.getLogger("sync.sender");
+
   /** A receiver limits the number of frames above 64 KiB that arrive at the same time. */
   private static final int FRAME_BYTES = 60 << 10;
 
@@ -42,13 +61,15 @@ public final class HistoryUpload {
   }
 
   /**
-   * Sends the stored points of a selection, even if they have expired or the pipe does not select
-   * them.
+   * Sends the stored points of a selection and the series that record their gaps, even if they have
+   * expired or the pipe does not select them.
    */
   public ReceiverHistory.Fetched upload(
       long pipeNumber, PipeSelection selection, TaskProgress progress) throws StatusException {
     try (ReceiverQuestions receiver = sender.compare(pipeNumber, List::of)) {
-      var transfer = new Transfer(receiver, sender.prefixOf(pipeNumber), progress);
+      PipeScope scope =
+          sender.scopeOf(pipeNumber).orElseThrow(() -> new IOException("the pipe was dropped"));
+      var transfer = new Transfer(receiver, scope, progress);
       for (String database : regions.databasesOf(selection.patterns())) {
         transfer.send(database, selection);
       }
@@ -76,28 +97,104 @@ public final class HistoryUpload {
   private final class Transfer {
     private final ReceiverQuestions receiver;
     private final PathPrefix prefix;
+    private final PipeSelection piped;
     private final TaskProgress progress;
     private final List<Frame.SeriesPage> pages = new ArrayList<>();
+    private HeldPoints atReceiver;
     private long pagesBytes;
     private long series;
     private long stored;
     private long skipped;
 
-    Transfer(ReceiverQuestions receiver, PathPrefix prefix, TaskProgress progress) {
+    Transfer(ReceiverQuestions receiver, PipeScope scope, TaskProgress progress) {
       this.receiver = receiver;
-      this.prefix = prefix;
+      this.prefix = scope.prefix();
+      this.piped = scope.selection();
       this.progress = progress;
     }
 
     void send(String database, PipeSelection selection) throws StatusException, IOException {
+      Map<SeriesKey, SeriesInfo> found = new LinkedHashMap<>();
       for (RegionAccess region : regions.regions(database)) {
-        for (SeriesInfo info : region.ask(new SeriesRequest(selection.patterns()))) {
-          StoredSeries local = info.stored();
-          // The request also finds series by alias, which a selection does not match.
-          if (selection.patterns().stream().anyMatch(pattern -> pattern.matches(local.path()))) {
-            send(database, region.withExpiredPoints(), local, selection.times());
-            series++;
-          }
+        region
+            .ask(new SeriesRequest(selection.withGaps().allPatterns()))
+            .forEach(info -> found.put(info.key(), info));
+      }
+      HeldSchema schema = key -> Optional.ofNullable(found.get(key));
+      // The request also finds series by alias, which a selection does not match.
+      PatternSet named = selection.series();
+      List<SeriesInfo> sent =
+          found.values().stream()
+              .filter(info -> named.matches(info.key().path()))
+              .flatMap(info -> Stream.concat(Stream.of(info), schema.gapSeriesOf(info.key())))
+              .distinct()
+              .toList();
+      Map<SeriesInfo, TimeRange> copied = new LinkedHashMap<>();
+      sent.forEach(info -> copied.put(info, selection.times()));
+      Optional<CopiedRange> range = plan(schema, selection.times(), copied);
+      send(database, range.map(CopiedRange::before).orElse(List.of()));
+      for (SeriesInfo info : sent) {
+        send(database, regionOf(info.device()), info.stored(), copied.get(info));
+        series++;
+      }
+      flush(database);
+      send(database, range.map(CopiedRange::after).orElse(List.of()));
+    }
+
+    /**
+     * Plans the boundaries of the series whose states the pipe does not deliver, and corrects their
+     * times. They end now at the latest, because the receiver will not get their next points.
+     */
+    private Optional<CopiedRange> plan(
+        HeldSchema schema, TimeRange times, Map<SeriesInfo, TimeRange> copied)
+        throws IOException, StatusException {
+      long now = regions.precision().fromMs(WallClock.SYSTEM.nowMs());
+      TimeRange past = times.first() > now ? times : times.intersect(TimeRange.before(now));
+      PatternSet delivered = piped.series();
+      boolean surrounds = piped.times().contains(new TimeRange(times.first(), Long.MAX_VALUE));
+      List<SeriesInfo> held =
+          copied.keySet().stream()
+              .filter(info -> StartState.concerns(schema, info))
+              .filter(info -> !(surrounds && delivered.matches(info.key().path())))
+              .toList();
+      if (held.isEmpty()) {
+        return Optional.empty();
+      }
+      var here =
+          new HeldPoints(
+              schema, HeldPoints.scanning(device -> request -> regionOf(device).scan(request)));
+      var range = new CopiedRange(here, atReceiver(), past);
+      for (SeriesInfo info : held) {
+        progress.report("examining " + info.key().path());
+        TimeRange planned = range.add(info);
+        copied.put(info, planned.equals(past) ? times : planned);
+      }
+      return Optional.of(range);
+    }
+
+    /** A receiver whose series the pipe's user may not read is taken to have none. */
+    private HeldPoints atReceiver() throws IOException {
+      if (atReceiver == null) {
+        var remote = new ReceiverSeries(receiver, prefix);
+        try {
+          remote.list();
+        } catch (QuestionRefusedException e) {
+          LOG.debug("The states at the receiver cannot be read", e);
+        }
+        atReceiver = remote.states();
+      }
+      return atReceiver;
+    }
+
+    private RegionAccess regionOf(String device) throws StatusException {
+      return regions.regionOf(device).withExpiredPoints();
+    }
+
+    private void send(String database, List<SeriesPoints> columns) throws IOException {
+      for (SeriesPoints column : columns) {
+        StoredSeries remote = column.series().withDevice(prefix.map(column.series().device()));
+        for (int row = 0; row < column.count(); row++) {
+          add(database, new Frame.SeriesPage(remote, PointPage.encode(PointBatch.of(column), row)));
         }
       }
       flush(database);

@@ -14,6 +14,7 @@ import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.read.ScanRequest;
+import io.sluice.storage.read.SeriesWalk;
 import io.sluice.sync.receiver.port.TargetHistory;
 import io.sluice.sync.receiver.port.TargetUnavailableException;
 import java.io.IOException;
@@ -54,8 +55,8 @@ public final class CatalogHistory implements TargetHistory {
   }
 
   @Override
-  public Frame.FromReceiver points(StoredSeries series, TimeRange times)
-      throws TargetUnavailableException {
+  public Frame.FromReceiver points(Frame.PointsWanted wanted) throws TargetUnavailableException {
+    StoredSeries series = wanted.series();
     try {
       RegionAccess region = regions.regionOf(series.device());
       List<PathPattern> path = List.of(PathPattern.parse(series.path()));
@@ -67,10 +68,10 @@ public final class CatalogHistory implements TargetHistory {
       }
       TimeRange unexpired =
           scale
-              .toFine(times)
+              .toFine(wanted.times())
               .intersect(new TimeRange(regions.firstShownTime(series.device()), Long.MAX_VALUE));
       PointPage page = new PointPage(series.type(), scale);
-      try (RowBlocks rows = scan(region, series, unexpired)) {
+      try (RowBlocks rows = scan(region, series, latest(region, wanted, unexpired))) {
         boolean complete = page.fill(rows);
         return new Frame.Points(page.encode(), complete);
       }
@@ -79,6 +80,25 @@ public final class CatalogHistory implements TargetHistory {
     } catch (StatusException e) {
       throw new TargetUnavailableException(series.path() + ": " + e.getMessage(), e);
     }
+  }
+
+  /** Narrows a range to the last points that are wanted. */
+  private static TimeRange latest(RegionAccess region, Frame.PointsWanted wanted, TimeRange times)
+      throws StatusException {
+    if (wanted.latest() == 0) {
+      return times;
+    }
+    SeriesInfo series = SeriesInfo.of(wanted.series());
+    var request =
+        new ScanRequest(
+            List.of(series.key()), List.of(series.spec().type()), times, true, wanted.latest());
+    long first = times.first();
+    try (var points = new SeriesWalk(region.scan(request))) {
+      for (int left = wanted.latest(); left > 0 && points.next(); left--) {
+        first = points.time();
+      }
+    }
+    return new TimeRange(first, times.last());
   }
 
   /** Reads the points of one series in ascending order. */

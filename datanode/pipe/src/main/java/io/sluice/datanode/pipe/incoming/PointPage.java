@@ -9,12 +9,16 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.lang.reflect.Array;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 import org.apache.tsfile.block.column.Column;
+import org.apache.tsfile.block.column.ColumnBuilder;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
+import org.apache.tsfile.read.common.block.TsBlockBuilder;
 import org.apache.tsfile.utils.Binary;
 
 /** Consecutive points of one series, as a POINTS frame carries them ({@code sync-frames.md}). */
@@ -130,6 +134,15 @@ public final class PointPage {
       valueBytes.writeTo(out);
     }
     return ByteBuffer.wrap(compressed.toByteArray());
+  }
+
+  /** Returns the compressed page for one of some points. */
+  public static ByteBuffer encode(PointBatch points, int row) throws IOException {
+    ColumnBuilder value = new TsBlockBuilder(1, List.of(points.type())).getColumnBuilder(0);
+    value.writeObject(Array.get(points.values(), row));
+    PointPage page = small(points.type());
+    page.add(points.times()[row], value.build(), 0);
+    return page.encode();
   }
 
   /**

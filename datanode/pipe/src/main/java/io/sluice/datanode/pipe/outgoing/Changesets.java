@@ -102,6 +102,12 @@ final class Changesets {
       written = new ReadyRange.Written(deleted.at().index() - 1, plan.end());
     } else if (content instanceof Plan.ChangedType changed) {
       body = Body.of(Optional.of(TypeChangeset.write(fresh(plan), changed.change())));
+    } else if (content instanceof Plan.State state) {
+      List<SeriesPoints> columns =
+          StartStates.read(reader, view, state, plan.end(), wanted.receiver());
+      body =
+          Body.of(
+              columns.isEmpty() ? Optional.empty() : Optional.of(rows.file(columns, fresh(plan))));
     } else if (content instanceof Plan.History history) {
       body = Body.of(history(plan, view, history, overwritten));
       written = history.written(view.files(), plan.end());

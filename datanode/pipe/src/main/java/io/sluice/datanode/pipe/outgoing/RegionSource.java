@@ -71,6 +71,7 @@ public final class RegionSource implements SourceRegion {
   private final SliceReader slices;
   private final PriorityWatch priorities;
   private final SelectionLog selections;
+  private final StartStates startStates;
   private final WaitingSeriesLog waiting;
   private final PipeBaselines baselines;
   private final ShippingOrder order;
@@ -106,6 +107,7 @@ public final class RegionSource implements SourceRegion {
     this.precision = precision;
     this.region = region;
     this.selections = new SelectionLog(region);
+    this.startStates = new StartStates(region);
     this.waiting = new WaitingSeriesLog(region, cutter, this::propose);
     this.baselines = baselines;
     this.order = order;
@@ -194,6 +196,11 @@ public final class RegionSource implements SourceRegion {
         // The view and the rows have no series that is created after this call.
         waiting.follow(now, index);
         RegionFacts facts = facts(durableIndex, view, offered, index, now);
+        Optional<LogEntry> stateStep = startStates.next(facts, index, now);
+        if (stateStep.isPresent()) {
+          propose(stateStep.get());
+          continue;
+        }
         Plan plan = Planner.plan(facts, index, now);
 
         if (plan instanceof Plan.Wait) {
@@ -462,6 +469,7 @@ public final class RegionSource implements SourceRegion {
   public void forgetPipe(long pipeNumber, long destination) {
     releaseRows(pipeNumber, Long.MAX_VALUE);
     waiting.forget(pipeNumber);
+    startStates.forget(pipeNumber);
     try {
       Optional<LogEntry> passed = PassedRanges.atDrop(region.image(), pipeNumber, destination);
       if (features.test(Feature.REMOVAL_RECORDS) && passed.isPresent()) {

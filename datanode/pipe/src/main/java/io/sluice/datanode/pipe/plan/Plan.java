@@ -4,6 +4,7 @@ import io.sluice.common.sync.Route;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.ExactConversion;
 import io.sluice.storage.point.SeriesInfo;
+import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.DeletionAt;
 import io.sluice.storage.region.Loss;
@@ -66,6 +67,9 @@ public sealed interface Plan {
    */
   record DeletedPoints(DeletionAt at, PointFilter filter, boolean repeated, long alteredAt)
       implements Content {}
+
+  /** The state of some series at each of some times, which precede start times (ADR 129). */
+  record State(Predicate<SeriesKey> series, List<Long> times) implements Content {}
 
   /** A change of the data type of a series. */
   record ChangedType(TypeChange change) implements Content {}

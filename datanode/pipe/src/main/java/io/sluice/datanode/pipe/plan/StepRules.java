@@ -55,7 +55,8 @@ final class StepRules {
           deletion.get().route(),
           new Plan.DeletedPoints(
               deletion.get(),
-              outlook.withoutRejectedGapSeries(outlook.selections.filterAt(index)),
+              StartRules.withState(
+                  outlook, outlook.withoutRejectedGapSeries(outlook.selections.filterAt(index))),
               false,
               outlook.selections.alteredAt()));
     }
@@ -72,6 +73,10 @@ final class StepRules {
     Optional<SelectionStep> backfill = backfillAt(index).filter(SelectionStep::isDeletion);
     if (backfill.isPresent()) {
       return repeatedDeletion(backfill.get());
+    }
+    Optional<Plan> state = StartRules.at(outlook, index);
+    if (state.isPresent()) {
+      return outlook.facts.parts().flushedTo(0) < index ? new Plan.Wait() : state.get();
     }
     Optional<Sequel> sequel =
         outlook.deferrals.sequels().stream().filter(one -> one.index() == index).findFirst();

@@ -104,6 +104,24 @@ class DeliveredPointsTest {
     assertThat(points(both).series()).rejects(SERIES).accepts(new SeriesKey("root.a.d", "t"));
   }
 
+  private static DeliveredPoints.Pipe freeing(PipeScope scope) {
+    return new DeliveredPoints.Pipe(
+        1, "p", scope, TRUE, Baseline.NONE, 9, Optional.of(CLOUD), Optional.empty());
+  }
+
+  @Test
+  void addedQualitiesAreFreedOnlyAfterTheirHistoryAndOutagesNever() {
+    PipeScope old = freeing("root.a.d.s").scope();
+    PipeSelection widened = old.selection().withGaps();
+    var quality = new SeriesKey("root.a.d", "s@quality");
+
+    assertThat(points(delivered(freeing(old))).series()).accepts(SERIES).rejects(quality);
+    assertThat(delivered(freeing(old.alteredTo(widened))).parts()).isEmpty();
+    assertThat(points(delivered(freeing(old.with(widened)))).series())
+        .accepts(SERIES, quality)
+        .rejects(new SeriesKey("root.a.d", "@online"));
+  }
+
   @Test
   void byDefaultOnlyAReportReleasesPoints() {
     DeliveredPoints silent = delivered(pipe("root.**", AUTO, 9, Baseline.NONE));

@@ -1,0 +1,84 @@
+package io.sluice.datanode.pipe.held;
+
+import io.sluice.common.sync.rows.SeriesPoints;
+import io.sluice.common.value.Quality;
+import io.sluice.storage.point.Boundary;
+import io.sluice.storage.point.Boundary.Write;
+import io.sluice.storage.point.SeriesInfo;
+import io.sluice.storage.point.SeriesKey;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Finds the points that give a receiver the state at a pipe's start time. They have the timestamp
+ * before that time, so the selected times have only real points. They replace an earlier state.
+ */
+public final class StartState {
+  private StartState() {}
+
+  /** Returns whether the points of a series before a start time matter after it. */
+  public static boolean concerns(HeldSchema schema, SeriesInfo series) {
+    return HeldSchema.isOnline(series)
+        || HeldSchema.isSequence(series)
+        || schema.holdsValues(series);
+  }
+
+  /**
+   * Returns the state of some series at each of some times.
+   *
+   * @param sent accepts the series that the pipe may write
+   */
+  public static List<SeriesPoints> of(
+      HeldPoints source, List<SeriesInfo> all, Predicate<SeriesKey> sent, List<Long> times)
+      throws IOException {
+    var points = new PointValues();
+    for (SeriesInfo series : all) {
+      if (sent.test(series.key()) && concerns(source.schema(), series)) {
+        for (long time : times) {
+          points.add(
+              series,
+              source.schema().marksOf(series).filter(marks -> sent.test(marks.key())),
+              writes(source, series, time));
+        }
+      }
+    }
+    return points.columns();
+  }
+
+  private static List<Write> writes(HeldPoints source, SeriesInfo series, long time)
+      throws IOException {
+    if (Quality.isOfSource(series.spec().measurement())) {
+      // The timestamp of a @sequence is its meaning.
+      return source.latest(series.key(), time).stream()
+          .map(
+              last ->
+                  new Write(
+                      /* isQuality= */ false,
+                      HeldSchema.isSequence(series) ? last.time() : time,
+                      last.value()))
+          .toList();
+    }
+    Boundary state = source.at(series.key(), time);
+    List<Write> writes = new ArrayList<>();
+    if (state.quality() != null) {
+      writes.add(quality(time, Quality.GOOD));
+    }
+    if (state.qualityAt() != null) {
+      writes.add(quality(time, state.qualityAt().value()));
+    }
+    writes.addAll(state.repeat(source.isOffline(series.key(), time)));
+    if (state.valueAt() != null) {
+      writes.add(new Write(/* isQuality= */ false, time, state.valueAt().value()));
+    } else if (state.ending() != null && !state.beginsAnew()) {
+      boolean isBad = Quality.isUnknown(state.ending().number());
+      writes.add(quality(time, isBad ? state.ending().value() : Quality.STALE));
+    }
+    return writes;
+  }
+
+  private static Write quality(long time, Object value) {
+    return new Write(/* isQuality= */ true, time, value);
+  }
+}
