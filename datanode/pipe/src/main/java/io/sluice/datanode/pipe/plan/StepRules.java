@@ -55,7 +55,8 @@ final class StepRules {
           deletion.get().route(),
           new Plan.DeletedPoints(
               deletion.get(),
-              outlook.selections.filterAt(index),
+              StartRules.withState(
+                  outlook, outlook.withoutRejectedGapSeries(outlook.selections.filterAt(index))),
               false,
               outlook.selections.alteredAt()));
     }
@@ -72,6 +73,10 @@ final class StepRules {
     Optional<SelectionStep> backfill = backfillAt(index).filter(SelectionStep::isDeletion);
     if (backfill.isPresent()) {
       return repeatedDeletion(backfill.get());
+    }
+    Optional<Plan> state = StartRules.at(outlook, index);
+    if (state.isPresent()) {
+      return outlook.facts.parts().flushedTo(0) < index ? new Plan.Wait() : state.get();
     }
     Optional<Sequel> sequel =
         outlook.deferrals.sequels().stream().filter(one -> one.index() == index).findFirst();
@@ -118,7 +123,9 @@ final class StepRules {
     boolean sent =
         wanted.typeChanges()
             && !change.route().passes(wanted.receiver())
-            && outlook.selections.filterAt(index).includes(change.series());
+            && outlook
+                .withoutRejectedGapSeries(outlook.selections.filterAt(index))
+                .includes(change.series());
     return send(index, change.route(), sent ? new Plan.ChangedType(change) : new Plan.Nothing());
   }
 
@@ -138,7 +145,7 @@ final class StepRules {
 
   /** A later deletion may have replaced the one that the step repeats. */
   private Plan repeatedDeletion(SelectionStep step) {
-    PointFilter added = outlook.selections.filterOf(step);
+    PointFilter added = outlook.withoutRejectedGapSeries(outlook.selections.filterOf(step));
     return deletionAt(step.deletionIndex())
         .map(at -> send(step.index(), at.route(), new Plan.DeletedPoints(at, added, true, 0)))
         .orElseGet(() -> send(step.index(), Route.HERE, new Plan.Nothing()));
