@@ -1622,6 +1622,8 @@ struct SeriesRow {
   8: optional map<string, string> tags
   9: optional map<string, string> attributes
   10: optional map<string, string> deadband
+  /** As in log entries; absent while it is undecided. */
+  11: optional binary sampling
 }
 struct SeriesResp {
   1: required Status status

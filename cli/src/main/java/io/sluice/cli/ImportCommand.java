@@ -6,6 +6,7 @@ import io.sluice.cli.load.ImportStoppedException;
 import io.sluice.cli.load.layout.BadLayoutException;
 import io.sluice.cli.load.layout.ImportOptions;
 import io.sluice.cli.load.layout.TimeOptions;
+import io.sluice.cli.server.ImportedSampling;
 import io.sluice.cli.server.RefusedException;
 import io.sluice.cli.server.SeriesCatalog;
 import io.sluice.cli.server.ServerCatalog;
@@ -19,6 +20,7 @@ import io.sluice.cli.value.DecimalMark;
 import io.sluice.cli.value.TimeText;
 import io.sluice.cli.value.TimeUnit;
 import io.sluice.cli.value.ValueText;
+import io.sluice.common.time.Sampling;
 import io.sluice.common.time.WallClock;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -31,6 +33,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.apache.tsfile.enums.TSDataType;
 import picocli.CommandLine.Command;
@@ -117,6 +120,12 @@ final class ImportCommand implements Callable<Integer> {
 
   @Option(names = "--aligned", description = "Create new devices as aligned.")
   private boolean aligned;
+
+  @Option(
+      names = "--sampling",
+      paramLabel = "KIND",
+      description = "Set the sampling of the series: " + Sampling.CHOICES + ".")
+  private String sampling;
 
   @Option(
       names = "--type",
@@ -221,6 +230,10 @@ final class ImportCommand implements Callable<Integer> {
       SeriesCatalog catalog =
           server == null ? device -> new SeriesCatalog.Device(Map.of(), false) : server;
       TabletSink sink = dryRun ? (tablet, isAligned) -> {} : tablets;
+      Optional<ImportedSampling> imported = importedSampling().filter(given -> !dryRun);
+      if (imported.isPresent()) {
+        sink = imported.get().watch(sink);
+      }
       ImportResult result =
           new CsvImport(
                   source.file(), options(times), catalog, lastWins ? null : server, sink, progress)
@@ -234,7 +247,7 @@ final class ImportCommand implements Callable<Integer> {
               dryRun,
               WallClock.SYSTEM.nowMs())
           .print(result, clock.nowMs() - beginMs, cli.console().out(), err);
-      return ExitStatus.of(isWhole(result));
+      return ExitStatus.of(imported.map(this::store).orElse(true) && isWhole(result));
     } catch (BadLayoutException | RefusedException | UnreachableException e) {
       return failed(progress, e.getMessage());
     } catch (IOException e) {
@@ -243,6 +256,29 @@ final class ImportCommand implements Callable<Integer> {
       failed(progress, e.getMessage());
       err.println("The import stopped, and some rows were not imported. Import the file again.");
       return ExitStatus.FAILED;
+    }
+  }
+
+  private Optional<ImportedSampling> importedSampling() {
+    return Optional.ofNullable(sampling)
+        .map(
+            text ->
+                Sampling.parse(text, Sampling.SetBy.IMPORT)
+                    .orElseThrow(() -> wrong("--sampling must be " + Sampling.CHOICES)))
+        .map(ImportedSampling::new);
+  }
+
+  /** Returns whether the sampling was stored. */
+  private boolean store(ImportedSampling imported) {
+    try {
+      imported.store(cli.address());
+      return true;
+    } catch (RefusedException | UnreachableException e) {
+      cli.console()
+          .err()
+          .println(
+              "Msg: the rows were imported, but their sampling was not set: " + e.getMessage());
+      return false;
     }
   }
 

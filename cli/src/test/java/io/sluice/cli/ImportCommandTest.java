@@ -264,4 +264,14 @@ class ImportCommandTest extends ImportFixture {
 
     assertThat(server.tabletRows()).isEmpty();
   }
+
+  @Test
+  void setsTheSamplingOfTheImportedSeries() throws Exception {
+    assertThat(run("1,1", "--into", "root.a.b", "--sampling", "often")).isEqualTo(2);
+    assertThat(server.points()).isEmpty();
+
+    assertThat(run("1,1", "--into", "root.a.b", "--sampling", "120s")).isZero();
+    assertThat(server.statements())
+        .contains("ALTER TIMESERIES root.a.b.value SET SAMPLING EVERY 2m BY IMPORT");
+  }
 }

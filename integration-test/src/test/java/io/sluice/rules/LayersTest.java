@@ -31,6 +31,7 @@ import io.sluice.common.time.DurationSyntax;
 import io.sluice.common.time.ImplausibleTimes;
 import io.sluice.common.time.LocalReading;
 import io.sluice.common.time.RetryDelay;
+import io.sluice.common.time.Sampling;
 import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
@@ -158,6 +159,7 @@ class LayersTest {
                 .or(
                     belongToAnyOf(
                         DurationSyntax.class,
+                        Sampling.class,
                         TimeRange.class,
                         TimeSet.class,
                         TimePrecision.class,
@@ -185,6 +187,7 @@ class LayersTest {
                     not(
                         belongToAnyOf(
                             TimePrecision.class,
+                            Sampling.class,
                             WallClock.class,
                             LocalReading.class,
                             ImplausibleTimes.class,

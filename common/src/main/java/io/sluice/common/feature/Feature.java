@@ -74,6 +74,7 @@ public enum Feature {
   TTL_SOURCES(7, "the record of the path that set a database's TTL"),
   CLAIMS_AT_LEADERS(7, "the detection of colliding points that arrive at different DataNodes"),
   SETTLED_ROWS(7, "the record of the rows that a sender may repeat"),
+  SAMPLING(7, "the sampling of series"),
   CLUSTER_SECRET(7, "the cluster secret"),
   UNLISTED_ADDRESSES(7, "the refusal of senders without a user at a cloud with an authority");
 

@@ -7,6 +7,7 @@ import java.io.IOException;
 /**
  * How far a receiving region has applied the tags, attributes and aliases of a source.
  *
+ * @param pipeNumber negated if the receiver has passed a sampling that it was too old to store
  * @param revision the last revision of the source's property journal that was applied
  * @param logIndex the index of the source's log at which that journal was read
  * @param epoch the epoch of {@code logIndex}, by which a restored sender detects that it has lost
@@ -18,7 +19,8 @@ public record PropertyPosition(long pipeNumber, long revision, long logIndex, lo
 
   /** Returns the revision after which a pipe continues, or 0 if it must start again. */
   public long revisionFor(long pipe, EpochHistory epochs, long logEnd) {
-    boolean valid = pipe == pipeNumber && logIndex <= logEnd && epochs.numberAt(logIndex) == epoch;
+    boolean valid =
+        pipe == Math.abs(pipeNumber) && logIndex <= logEnd && epochs.numberAt(logIndex) == epoch;
     return valid ? revision : 0;
   }
 

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The grammar of durations in statements, links and configuration files: a sequence of numbers with
@@ -74,12 +75,26 @@ public final class DurationSyntax {
    * result is empty unless it is a whole number of milliseconds from {@code min} to {@code max}.
    */
   public static Optional<Duration> setting(String text, Duration min, Duration max) {
+    return length(SPACE_BEFORE_UNIT.matcher(text).replaceAll(""), min, max)
+        .filter(sum -> sum.equals(sum.truncatedTo(ChronoUnit.MILLIS)));
+  }
+
+  /** Writes a positive length in the largest unit up to a day that divides it. */
+  static String text(Duration length) {
+    return Stream.of("d", "h", "m", "s", "ms", "us", "ns")
+        .filter(unit -> length.toNanos() % UNITS.get(unit).getDuration().toNanos() == 0)
+        .map(unit -> length.dividedBy(UNITS.get(unit).getDuration()) + unit)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** Returns the length of a duration, unless it varies or is outside the bounds. */
+  static Optional<Duration> length(String text, Duration min, Duration max) {
     try {
-      return parts(SPACE_BEFORE_UNIT.matcher(text).replaceAll(""))
+      return parts(text)
           .filter(parts -> parts.stream().noneMatch(Part::varies))
           .flatMap(parts -> parts.stream().map(Part::length).reduce(Duration::plus))
-          .filter(sum -> sum.compareTo(min) >= 0 && sum.compareTo(max) <= 0)
-          .filter(sum -> sum.equals(sum.truncatedTo(ChronoUnit.MILLIS)));
+          .filter(sum -> sum.compareTo(min) >= 0 && sum.compareTo(max) <= 0);
     } catch (ArithmeticException | NumberFormatException outOfRange) {
       return Optional.empty();
     }

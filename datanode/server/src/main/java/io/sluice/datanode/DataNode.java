@@ -30,6 +30,7 @@ import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.catalog.SureExpiry;
 import io.sluice.datanode.continuous.StartedRuns;
 import io.sluice.datanode.engine.Engine;
+import io.sluice.datanode.engine.SamplingUpkeep;
 import io.sluice.datanode.ingest.IngestThreads;
 import io.sluice.datanode.internal.client.ClusterCollectors;
 import io.sluice.datanode.internal.client.ClusterLeaders;
@@ -199,6 +200,8 @@ public final class DataNode implements AutoCloseable {
         resources.addLane("node-problems"), sessions.writeProblems(), unknown, restarts, readings);
     resources.addLane("readings").repeat(READINGS_MS, READINGS_MS, readings::tick);
     resources.addLane("watch-scopes").repeat(0, WATCH_SCOPES_MS, engine::updateWatchScopes);
+    var sampling = new SamplingUpkeep(regions.all, regions.host::all, node.clock);
+    resources.addLane("sampling").repeat(0, SamplingUpkeep.STEP_INTERVAL_MS, sampling::step);
     ClientServer clients =
         serveClients(sessions, pipes, serveBoxes(engine.statements(), pipes, senders));
     LineWriter lines =

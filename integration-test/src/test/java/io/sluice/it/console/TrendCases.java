@@ -100,9 +100,10 @@ abstract class TrendCases extends ConsoleSteps {
   @Test
   void theTableAndItsLinkHaveHourlyValuesInLocalTime() throws Exception {
     insertMills();
+    run(fleet.cloud(), "ALTER TIMESERIES root.*.kiln.target SET SAMPLING ON CHANGE");
     open(
         fleet.cloud(), "explore?series=root.mill3.kiln.Heat&series=root.mill3.kiln.target" + RANGE);
-    browser.awaitText(".series-panel footer", "181 points");
+    browser.awaitText(".series-panel footer", "Sampled every 1 min (automatic)", "181 points");
 
     assertThat(
             download("Hour", "mill3.kiln.Heat 2026-02-10.csv").stream()

@@ -31,6 +31,7 @@ class SelectiveRestoreIT {
 
   private static final String POINTS = "SELECT * FROM root.site.plant.*";
   private static final String SERIES = "SHOW TIMESERIES root.site.**";
+  private static final String SAMPLING = "SHOW SAMPLING root.site.**";
   private static final int MEGABYTE = 1_000_000;
 
   private static LocalNode cloud;
@@ -62,12 +63,15 @@ class SelectiveRestoreIT {
         edge,
         "INSERT INTO root.plant.d(time, v) VALUES (1, 1), (2, 2), (3, 3)",
         "INSERT INTO root.plant.a(time, x, y) ALIGNED VALUES (1, 'on', true), (2, null, false)",
-        "ALTER TIMESERIES root.plant.d.v UPSERT ALIAS=flow TAGS(unit=bar)");
+        "ALTER TIMESERIES root.plant.d.v UPSERT ALIAS=flow TAGS(unit=bar)",
+        "ALTER TIMESERIES root.plant.d.v SET SAMPLING EVERY 5s");
+    eventually(() -> assertThat(column(cloud, SAMPLING, "Interval")).contains("5s"));
     eventually(() -> assertThat(column(cloud, SERIES, "Alias")).hasSize(3).contains("flow"));
     eventually(() -> assertThat(table(POINTS).rows()).hasSize(3));
     run(
         cloud,
         "FLUSH",
+        "ALTER TIMESERIES root.site.plant.a.* SET SAMPLING ON CHANGE",
         "DELETE FROM root.site.plant.d.v WHERE time = 3",
         "INSERT INTO root.site.plant.d(time, v) VALUES (2, 20)",
         "ALTER TIMESERIES root.site.plant.d.v ADD ATTRIBUTES owner=ops",
@@ -75,12 +79,14 @@ class SelectiveRestoreIT {
     backup = backUp();
     Sql.Table points = table(POINTS);
     Sql.Table series = table(SERIES);
+    Sql.Table sampling = table(SAMPLING);
 
     run(cloud, "DELETE TIMESERIES root.site.**");
     Sql.Table result = table("RESTORE root.site.** FROM BACKUP " + backup);
 
     assertThat(table(POINTS)).isEqualTo(points);
     assertThat(table(SERIES)).isEqualTo(series);
+    assertThat(table(SAMPLING)).isEqualTo(sampling);
     assertThat(result.only("Points")).isEqualTo("5");
   }
 

@@ -3,8 +3,10 @@ package io.sluice.maintenance.extract;
 import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.Source;
+import io.sluice.common.time.Sampling;
 import io.sluice.storage.point.PropertyLayer;
 import io.sluice.storage.point.PropertyUpdate;
+import io.sluice.storage.point.SamplingUpdate;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesProperties;
 import io.sluice.storage.region.entry.LogEntry;
@@ -13,6 +15,7 @@ import io.sluice.storage.region.image.DeviceSchema;
 import io.sluice.storage.region.image.PropertyMerge;
 import io.sluice.storage.region.image.PropertySources;
 import io.sluice.storage.region.image.RegionImage;
+import io.sluice.storage.region.image.SamplingLayers;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -35,6 +38,7 @@ final class SeriesEntries {
   private final List<SeriesInfo> withDeadband = new ArrayList<>();
   private final Map<Source, List<PropertyUpdate>> definitions = new LinkedHashMap<>();
   private final Map<Source, List<PropertyUpdate>> properties = new LinkedHashMap<>();
+  private final List<SamplingUpdate> samplings = new ArrayList<>();
   private int count;
   private long chars;
 
@@ -68,6 +72,7 @@ final class SeriesEntries {
     if (!deadband.isEmpty()) {
       withDeadband.add(target.with(new SeriesProperties(null, Map.of(), Map.of(), deadband)));
     }
+    addSampling(series, target);
     add(definitions, creatorOf(series.device()), target, List.of());
 
     PropertySources sources =
@@ -91,6 +96,19 @@ final class SeriesEntries {
       flush();
     }
     senders.forEach(sender -> add(properties, sender, target, received.get(sender)));
+  }
+
+  private void addSampling(SeriesInfo series, SeriesInfo target) {
+    String name = series.spec().measurement();
+    SamplingLayers layers = image.samplings().of(series.device()).of(name);
+    if (keepsOrigins) {
+      samplings.add(SamplingUpdate.of(target.key(), layers.user()));
+      samplings.add(SamplingUpdate.of(target.key(), layers.own()));
+      samplings.add(
+          new SamplingUpdate(target.device(), List.of(name), layers.received(), layers.route()));
+    } else {
+      samplings.add(SamplingUpdate.of(target.key(), layers.visible()));
+    }
   }
 
   private static void add(
@@ -119,6 +137,12 @@ final class SeriesEntries {
       updates.forEach((source, some) -> entries.accept(LoadProperties.restored(source, some)));
       updates.clear();
     }
+    samplings.removeIf(update -> update.sampling().equals(Sampling.UNDECIDED));
+    if (!samplings.isEmpty()) {
+      entries.accept(
+          new LogEntry.SetSampling(SamplingUpdate.combined(samplings), /* restored= */ true));
+    }
+    samplings.clear();
     withDeadband.clear();
     count = 0;
     chars = 0;

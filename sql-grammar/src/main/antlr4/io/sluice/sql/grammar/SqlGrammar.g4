@@ -29,6 +29,7 @@ statement
   | ALTER TIMESERIES path alteration                                                      # alterTimeseries
   | SHOW LATEST? TIMESERIES path? (WHERE seriesFilter)? (WHERE condition)?
       (ORDER BY TIMESERIES (ASC | DESC)?)? limits                                         # showTimeseries
+  | SHOW SAMPLING path? limits                                                            # showSampling
   | COUNT TIMESERIES path? (WHERE seriesFilter)? (WHERE condition)?
       (GROUP BY LEVEL EQ INT)?                                                            # countTimeseries
   | COUNT NODES path LEVEL EQ INT                                                         # countNodes
@@ -204,6 +205,7 @@ alteration
   : RENAME from=attributeKey TO to=attributeKey                               # renameProperty
   | SET attribute (COMMA attribute)*                                          # setProperties
   | SET DATA TYPE typeName                                                    # setDataType
+  | SET SAMPLING (ON CHANGE | EVERY DURATION | IRREGULAR | AUTO) (BY IMPORT)? # setSampling
   | DROP attributeKey (COMMA attributeKey)*                                   # dropProperties
   | ADD TAGS attribute (COMMA attribute)*                                     # addTags
   | ADD ATTRIBUTES attribute (COMMA attribute)*                               # addAttributes
@@ -320,5 +322,6 @@ keyword
   | AUTHORITY | JOIN | TOKEN | TOKENS | OUTAGES | REQUEST | REQUESTS | RESET | REVERT | SETTINGS | VERSIONS
   | ANALYZE | ESCAPE | VERBOSE | TYPE | BACKUP | BACKUPS | RESTORE | BALANCER | CANCEL | MIGRATIONS | UNPIN | USAGE | COLLECTORS
   | HOLD | PROBLEMS | SILENCE | SILENCES | WEBHOOK | WEBHOOKS | HISTORY | HOURS | PROBLEM | RETIRE | WORKING
+  | AUTO | CHANGE | IMPORT | IRREGULAR | SAMPLING
   | USING | VALUES | VARIABLES | VERIFY | VERSION | WHEN | WHERE | WITH
   ;

@@ -98,7 +98,8 @@ final class SelectBuilder {
           "HOLD FOR requires a positive duration of fixed length, such as 10m");
     }
     // Each run of a continuous query reads only times that have passed, whatever the clock says.
-    hold = new Hold(ticksMax, continuous ? Long.MAX_VALUE : moment.now());
+    hold =
+        new Hold(ticksMax, continuous ? Long.MAX_VALUE : moment.now(), clause.DURATION() == null);
   }
 
   private void checkLast(SelectContext select, List<Select.Column> columns, Where where) {

@@ -133,6 +133,14 @@ public final class StatementBuilder extends ClusterBuilder {
   }
 
   @Override
+  public Statement visitShowSampling(SqlGrammar.ShowSamplingContext context) {
+    return new SeriesStatement.ShowSampling(
+        Words.patternOrEverything(context.path()),
+        Limits.limit(context.limits()),
+        Limits.offset(context.limits()));
+  }
+
+  @Override
   public Statement visitAlterTimeseries(SqlGrammar.AlterTimeseriesContext context) {
     return AlterationBuilder.alter(context);
   }

@@ -1,5 +1,6 @@
 package io.sluice.sql.statement;
 
+import io.sluice.common.time.Sampling;
 import io.sluice.common.time.TimeRange;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +54,9 @@ public sealed interface SeriesStatement extends Statement {
 
     /** SET DATA TYPE, with the upper-case name of the type. */
     record SetDataType(String dataType) implements Alteration {}
+
+    /** SET SAMPLING; AUTO is a sampling that is not decided. */
+    record SetSampling(Sampling sampling) implements Alteration {}
 
     /** DROP tags and attributes. */
     record Drop(List<String> keys) implements Alteration {}
@@ -127,6 +131,9 @@ public sealed interface SeriesStatement extends Statement {
    * @param level one row for each path of so many nodes below root; -1 for one number
    */
   record Count(List<String> pattern, Filter filter, int level) implements SeriesStatement {}
+
+  /** SHOW SAMPLING [pattern] [LIMIT n] [OFFSET n]. Limit 0 is no limit. */
+  record ShowSampling(List<String> pattern, long limit, long offset) implements SeriesStatement {}
 
   /** COUNT NODES pattern LEVEL = n: paths of so many nodes below root. */
   record CountNodes(List<String> pattern, int level) implements SeriesStatement {}

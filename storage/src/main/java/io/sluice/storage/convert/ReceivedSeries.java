@@ -64,6 +64,7 @@ public final class ReceivedSeries {
       boolean fits = ExactConversion.convertible(sent.spec().type(), here.spec().type());
       updates.add(fits ? new PropertyUpdate(here, update.layers()) : update);
     }
-    return new LogEntry.LoadProperties(load.source(), load.expect(), load.set(), updates);
+    return new LogEntry.LoadProperties(
+        load.source(), load.expect(), load.set(), updates, load.samplings());
   }
 }

@@ -2,11 +2,26 @@ package io.sluice.storage.point;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.StoredSeries;
+import io.sluice.common.time.Sampling;
+import io.sluice.common.value.Quality;
 import org.apache.tsfile.enums.TSDataType;
 
-/** A series as the schema has it. */
+/**
+ * A series as the schema has it.
+ *
+ * @param storedSampling see {@link #sampling}
+ */
 public record SeriesInfo(
-    String device, boolean aligned, SeriesSpec spec, SeriesProperties properties) {
+    String device,
+    boolean aligned,
+    SeriesSpec spec,
+    SeriesProperties properties,
+    Sampling storedSampling) {
+  /** A series whose sampling is undecided. */
+  public SeriesInfo(String device, boolean aligned, SeriesSpec spec, SeriesProperties properties) {
+    this(device, aligned, spec, properties, Sampling.UNDECIDED);
+  }
+
   /** Without alias, tags and attributes. */
   public SeriesInfo(String device, boolean aligned, SeriesSpec spec) {
     this(device, aligned, spec, SeriesProperties.NONE);
@@ -27,12 +42,23 @@ public record SeriesInfo(
   }
 
   public SeriesInfo with(SeriesProperties now) {
-    return new SeriesInfo(device, aligned, spec, now);
+    return new SeriesInfo(device, aligned, spec, now, storedSampling);
+  }
+
+  public SeriesInfo with(Sampling now) {
+    return new SeriesInfo(device, aligned, spec, properties, now);
+  }
+
+  /** Returns whether the series is sampled or sent on change. Gap series need no stored answer. */
+  public Sampling sampling() {
+    return !storedSampling.isDecided() && Quality.isReserved(spec.measurement())
+        ? Sampling.onChange(Sampling.SetBy.AUTOMATIC)
+        : storedSampling;
   }
 
   /** Returns this series with another type. */
   public SeriesInfo withType(TSDataType other) {
-    return new SeriesInfo(device, aligned, spec.withType(other), properties);
+    return new SeriesInfo(device, aligned, spec.withType(other), properties, storedSampling);
   }
 
   public SeriesKey key() {

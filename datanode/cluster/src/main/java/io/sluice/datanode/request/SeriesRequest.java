@@ -7,12 +7,14 @@ import io.sluice.common.rpc.SeriesQuery;
 import io.sluice.common.rpc.SeriesResp;
 import io.sluice.common.rpc.SeriesRow;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.Sampling;
 import io.sluice.storage.point.ListingMeter;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesProperties;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.point.TagFilter;
 import io.sluice.storage.region.RegionView;
+import io.sluice.storage.region.entry.SamplingFields;
 import java.util.List;
 import java.util.function.Predicate;
 import org.apache.thrift.TException;
@@ -100,6 +102,9 @@ public record SeriesRequest(List<PathPattern> patterns, TagFilter filter, Listin
             spec.type().serialize(),
             spec.encoding().serialize(),
             spec.compression().serialize());
+    if (!series.storedSampling().equals(Sampling.UNDECIDED)) {
+      row.setSampling(SamplingFields.encode(series.storedSampling()));
+    }
     SeriesProperties properties = series.properties();
     return properties.isEmpty()
         ? row
@@ -125,6 +130,7 @@ public record SeriesRequest(List<PathPattern> patterns, TagFilter filter, Listin
             TSDataType.deserialize(ScanMessages.id(row.getDataType())),
             TSEncoding.deserialize(ScanMessages.id(row.getEncoding())),
             CompressionType.deserialize(ScanMessages.id(row.getCompression()))),
-        properties(row));
+        properties(row),
+        row.isSetSampling() ? SamplingFields.read(row.bufferForSampling()) : Sampling.UNDECIDED);
   }
 }

@@ -219,6 +219,7 @@ public final class LocalRegionCall implements RegionCall {
         || entry instanceof LogEntry.InsertRows
         || entry instanceof LogEntry.CreateSeries
         || entry instanceof LogEntry.AlterSeries
+        || entry instanceof LogEntry.SetSampling
         || entry instanceof LogEntry.LoadProperties
         || entry instanceof LogEntry.LoadPoints;
   }

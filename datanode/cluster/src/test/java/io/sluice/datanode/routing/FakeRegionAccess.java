@@ -6,6 +6,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.Source;
+import io.sluice.common.time.Sampling;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.ttl.ExpiredPoints;
 import io.sluice.datanode.request.QuarantineRequest;
@@ -24,6 +25,9 @@ import io.sluice.storage.read.ScanRequest;
 import io.sluice.storage.read.SummaryScan;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.entry.LogEntry;
+import io.sluice.storage.region.image.Change;
+import io.sluice.storage.region.image.EntryRules;
+import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.memtable.MalformedTabletException;
 import io.sluice.storage.region.memtable.PointRun;
 import io.sluice.storage.region.memtable.TabletDecoder;
@@ -104,6 +108,9 @@ public final class FakeRegionAccess implements RegionAccess {
     if (entry instanceof LogEntry.Received received) {
       return propose(received.entry());
     }
+    if (entry instanceof LogEntry.SetSampling set) {
+      return CompletableFuture.completedFuture(setSampling(set));
+    }
     beforeEach.run(); // may ask this region, on other threads
     if (entry instanceof LogEntry.Restricted restricted) {
       restrictions.add(restricted.granted());
@@ -111,6 +118,35 @@ public final class FakeRegionAccess implements RegionAccess {
     ApplyResult result =
         take(entry instanceof LogEntry.Restricted restricted ? restricted.entry() : entry);
     return onDisk.thenApply(now -> result);
+  }
+
+  /** Has the layers of the samplings, which the schema of this fake shows. */
+  private RegionImage sampled = RegionImage.EMPTY;
+
+  /** Applies the real rules. The entry is not recorded, and takes no prepared result. */
+  private synchronized ApplyResult setSampling(LogEntry.SetSampling set) {
+    List<SeriesInfo> named =
+        set.updates().stream()
+            .flatMap(
+                one -> one.measurements().stream().map(name -> new SeriesKey(one.device(), name)))
+            .map(schema::get)
+            .filter(Objects::nonNull)
+            .toList();
+    for (SeriesInfo one : named) {
+      sampled = sampled.replay(new Change.SeriesAdded(one.device(), false, List.of(one.spec())));
+      if (one.storedSampling().equals(Sampling.UNDECIDED)) {
+        sampled =
+            sampled
+                .replay(new Change.SeriesRemoved(one.device(), List.of(one.spec().measurement())))
+                .replay(new Change.SeriesAdded(one.device(), false, List.of(one.spec())));
+      }
+    }
+    EntryRules.Decision decision = EntryRules.decide(sampled, 1, set);
+    sampled = sampled.replay(decision.changes());
+    for (SeriesInfo one : named) {
+      schema.put(one.key(), one.with(sampled.series(one.key()).orElseThrow().storedSampling()));
+    }
+    return decision.result();
   }
 
   private synchronized ApplyResult take(LogEntry entry) {

@@ -258,6 +258,8 @@ public final class StatementNeeds {
       return Need.on(Operation.DROP_SERIES, () -> patterns(drop.patterns()));
     } else if (statement instanceof SeriesStatement.Show show) {
       return listing(patterns(List.of(show.pattern())), show.filter());
+    } else if (statement instanceof SeriesStatement.ShowSampling show) {
+      return listing(patterns(List.of(show.pattern())), null);
     } else if (statement instanceof SeriesStatement.Count count) {
       return listing(patterns(List.of(count.pattern())), count.filter());
     } else if (statement instanceof SeriesStatement.CountNodes count) {

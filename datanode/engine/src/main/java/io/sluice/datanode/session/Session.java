@@ -334,15 +334,16 @@ public final class Session implements AutoCloseable {
   }
 
   /**
-   * Returns how some series report around a time range, by the paths that exist.
+   * Returns how some series report, by the paths that exist.
    *
+   * @param forTable whether to omit the series that a table does not hold
    * @param timeoutMs as for {@link #execute}
    */
-  public Map<String, Reporting> reporting(List<PathPattern> paths, TimeRange times, long timeoutMs)
+  public Map<String, Reporting> reporting(List<PathPattern> paths, boolean forTable, long timeoutMs)
       throws StatusException {
-    try (var call = new QueryResources(services, () -> "samples of series", timeoutMs, clock)) {
+    try (var call = new QueryResources(services, () -> "sampling of series", timeoutMs, clock)) {
       return call.timed(
-          () -> authorize(Need.reading(() -> paths)).queries().reporting(paths, times));
+          () -> authorize(Need.reading(() -> paths)).queries().reporting(paths, forTable));
     }
   }
 

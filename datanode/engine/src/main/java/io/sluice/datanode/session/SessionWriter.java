@@ -4,6 +4,7 @@ import io.sluice.common.memory.HeapBudget;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.Sampling;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.rights.Need;
 import io.sluice.datanode.statement.schema.LegalPath;
@@ -29,6 +30,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -43,6 +45,9 @@ public final class SessionWriter {
   private final RejectedWrites.Recorder rejections;
   private final ConvertedRows converted;
   private final boolean countsForbiddenCalls;
+
+  /** Null if the source says nothing about its series. */
+  private final Sampling sampling;
 
   /** Parses the rows of a request one at a time, so that a malformed row rejects only itself. */
   @FunctionalInterface
@@ -76,7 +81,7 @@ public final class SessionWriter {
       WriteValidator validator,
       HeapBudget heap,
       RejectedWrites.Recorder rejections) {
-    this(authorizer, validator, heap, rejections, new ConvertedRows(), true);
+    this(authorizer, validator, heap, rejections, new ConvertedRows(), true, null);
   }
 
   private SessionWriter(
@@ -85,7 +90,9 @@ public final class SessionWriter {
       HeapBudget heap,
       RejectedWrites.Recorder rejections,
       ConvertedRows converted,
-      boolean countsForbiddenCalls) {
+      boolean countsForbiddenCalls,
+      Sampling sampling) {
+    this.sampling = sampling;
     this.converted = converted;
     this.countsForbiddenCalls = countsForbiddenCalls;
     this.authorizer = authorizer;
@@ -99,7 +106,16 @@ public final class SessionWriter {
    * Such a failure is not counted, because the parts are.
    */
   public SessionWriter forDivisibleCalls() {
-    return new SessionWriter(authorizer, validator, heap, rejections, converted, false);
+    return new SessionWriter(authorizer, validator, heap, rejections, converted, false, sampling);
+  }
+
+  /**
+   * Returns a writer that also stores the sampling of the series that it writes, before it reports
+   * their outcomes. This applies to the calls that take a {@link RowParser}.
+   */
+  public SessionWriter declaring(Sampling declared) {
+    return new SessionWriter(
+        authorizer, validator, heap, rejections, converted, countsForbiddenCalls, declared);
   }
 
   /**
@@ -204,7 +220,21 @@ public final class SessionWriter {
           outcomes[i] = WriteOutcome.refused(e);
         }
       }
-      Iterator<WriteOutcome> written = write.apply(authorize(valid, target), valid).iterator();
+      PointWriter writer = authorize(valid, target);
+      List<WriteOutcome> results = write.apply(writer, valid);
+      if (sampling != null) {
+        List<V> settled =
+            IntStream.range(0, valid.size())
+                .filter(i -> !results.get(i).worthRetrying())
+                .mapToObj(valid::get)
+                .toList();
+        writer.declare(
+            sampling,
+            settled,
+            target.andThen(Target::device),
+            target.andThen(Target::measurements));
+      }
+      Iterator<WriteOutcome> written = results.iterator();
       for (int i = 0; i < count; i++) {
         outcomes[i] = recorded(devices[i], outcomes[i] == null ? written.next() : outcomes[i]);
       }

@@ -8,6 +8,7 @@ import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.query.Queries;
 import io.sluice.datanode.query.into.IntoQueries;
 import io.sluice.datanode.query.plan.ColumnOrder;
+import io.sluice.datanode.query.plan.SamplingDecider;
 import io.sluice.datanode.query.user.UserFunctions;
 import io.sluice.datanode.rights.Account;
 import io.sluice.datanode.rights.AllowedRegions;
@@ -123,7 +124,8 @@ public final class UserViews {
             new MeteredListings(seen, limit, false),
             shared.types(),
             shared.definitions(),
-            shared.known()),
+            shared.known(),
+            new SamplingDecider(timed(regions))),
         templates,
         new DatabaseStatements(seen, configNode, shared.types()),
         new TtlStatements(seen, configNode));

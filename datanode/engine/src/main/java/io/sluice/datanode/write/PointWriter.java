@@ -5,6 +5,7 @@ import io.sluice.common.net.RefusalLog;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.Sampling;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.internal.server.PointClaims;
@@ -37,6 +38,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Writes points to the logs of their regions. The rows of one call become one entry per region;
@@ -59,6 +62,7 @@ public final class PointWriter {
   private final SeriesTypes types;
   private final TemplateDevices templates;
   private final WrittenTimes times;
+  private final DeclaredSampling declared;
   private final ClusterCollisions collisions;
   private final TemplateDevices.ExtensionCheck extensionCheck;
   private final Consumer<LogEntry> onStored;
@@ -76,6 +80,7 @@ public final class PointWriter {
     this.inferred = inferred;
     this.types = types;
     this.templates = templates;
+    this.declared = new DeclaredSampling(regions, types);
     this.times =
         new WrittenTimes(
             regions,
@@ -103,6 +108,7 @@ public final class PointWriter {
     this.types = base.types;
     this.templates = base.templates;
     this.times = base.times;
+    this.declared = base.declared;
     this.collisions = base.collisions;
     this.extensionCheck = extensionCheck;
     this.onStored = onStored;
@@ -124,6 +130,16 @@ public final class PointWriter {
   /** Returns a writer for points that are no readings, such as results and loaded files. */
   public PointWriter unwatched() {
     return new PointWriter(this, regions, extensionCheck, entry -> {});
+  }
+
+  /** Stores the sampling of the series of some written rows: see {@link DeclaredSampling}. */
+  public <V> void declare(
+      Sampling sampling,
+      List<V> rows,
+      Function<V, String> device,
+      Function<V, Stream<String>> measurements)
+      throws StatusException {
+    declared.declare(sampling, rows, device, measurements);
   }
 
   /** Turns the check of timestamps on or off, also for the writers derived from this one. */

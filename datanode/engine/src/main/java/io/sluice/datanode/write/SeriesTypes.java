@@ -17,6 +17,8 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Caches the types of existing series, for values that arrive without a type or with a different
@@ -43,6 +45,7 @@ public final class SeriesTypes {
               (device, known) -> device.length() + SPEC_BYTES * (4 + known.specs().size()))
           .expireAfterWrite(USED_FOR)
           .build();
+  private final AtomicLong generation = new AtomicLong();
   private volatile long catalogVersion;
 
   public SeriesTypes(ClusterRegions regions, Templates templates) {
@@ -68,15 +71,26 @@ public final class SeriesTypes {
     Known known = devices.get(device, absent -> Known.NOTHING);
     List<String> unknown =
         measurements.stream().filter(name -> !known.specs().containsKey(name)).toList();
-    List<PathPattern> missing =
-        unknown.isEmpty()
-            ? List.of()
-            : unknown.size() > NAMED_MAX
-                ? List.of(PathPattern.parse(device).child("*"))
-                : unknown.stream().map(PathPattern.parse(device)::child).toList();
-    return missing.isEmpty()
+    return unknown.isEmpty()
         ? known
-        : withTemplate(with(known, device, missing), device, measurements);
+        : withTemplate(with(known, device, pathsOf(device, unknown)), device, measurements);
+  }
+
+  private static List<PathPattern> pathsOf(String device, Collection<String> measurements) {
+    return measurements.size() > NAMED_MAX
+        ? List.of(PathPattern.parse(device).child("*"))
+        : measurements.stream().map(PathPattern.parse(device)::child).toList();
+  }
+
+  /** Reads the current state of some series, and possibly of others of their device. */
+  List<SeriesInfo> read(String device, Set<String> measurements) throws StatusException {
+    return read(device, pathsOf(device, measurements));
+  }
+
+  /** Returns a number that changes when this node learns that series may have been removed. */
+  long generation() {
+    forgetAfterCatalogChange();
+    return generation.get();
   }
 
   /** Another node may have dropped a database, whose types must not pass to its successor. */
@@ -132,6 +146,7 @@ public final class SeriesTypes {
 
   /** Empties the cache. To be called after a statement of this node removed series. */
   public void forgetAll() {
+    generation.incrementAndGet();
     devices.invalidateAll();
   }
 

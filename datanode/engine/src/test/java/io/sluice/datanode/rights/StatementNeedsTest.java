@@ -38,6 +38,8 @@ class StatementNeedsTest {
           "DROP TIMESERIES root.a.** | DELETE_TIMESERIES on root.a.**",
           "SHOW TIMESERIES root.a.** | READ_TIMESERIES on root.a.**",
           "COUNT TIMESERIES root.a.* | READ_TIMESERIES on root.a.*",
+          "SHOW SAMPLING root.a.* | READ_TIMESERIES on root.a.*",
+          "ALTER TIMESERIES root.a.** SET SAMPLING AUTO | ALTER_TIMESERIES on root.a.**",
           "COUNT NODES root.a LEVEL=1 | READ_TIMESERIES on root.a",
           "SHOW CHILD PATHS root.a | READ_TIMESERIES on root.a",
           "SHOW DEVICES root.a.d | READ_TIMESERIES on root.a.d.*",
@@ -231,7 +233,7 @@ class StatementNeedsTest {
           """
       READ_DATA       : (EXPLAIN )?(ANALYZE )?SELECT s FROM.*
       WRITE_DATA      : (EXPLAIN )?(ANALYZE )?SELECT s FROM.*|DELETE FROM.*
-      READ_SCHEMA     : (SHOW|COUNT) (DATABASES|TIMESERIES|NODES|CHILD|DEVICES|ALL TTL|SCHEMA TEMPLATES|PATHS).*
+      READ_SCHEMA     : (SHOW|COUNT) (DATABASES|TIMESERIES|SAMPLING|NODES|CHILD|DEVICES|ALL TTL|SCHEMA TEMPLATES|PATHS).*
       MANAGE_DATABASE : \\w+ DATABASES?\\b.*|.* TTL.*
       MANAGE_USER     : (CREATE|DROP|ALTER|LIST) USER.*|REVOKE SENDER.*|(SHOW|DROP) JOIN .*
       MANAGE_ROLE     : (CREATE|DROP|LIST) ROLE.*|(GRANT|REVOKE) r .*|LIST PRIVILEGES ROLE r

@@ -8,7 +8,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
-import io.sluice.storage.point.PropertyUpdate;
+import io.sluice.storage.point.SamplingUpdate;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.entry.LogEntry;
@@ -41,13 +41,19 @@ final class RestoredSeries {
       propose(
           database,
           load.updates(),
-          PropertyUpdate::series,
+          update -> update.series().device(),
           some -> LoadProperties.restored(load.source(), some));
+    } else if (entry instanceof LogEntry.SetSampling set) {
+      propose(
+          database,
+          set.updates(),
+          SamplingUpdate::device,
+          some -> new LogEntry.SetSampling(some, /* restored= */ true));
     } else {
       propose(
           database,
           ((LogEntry.CreateSeries) entry).series(),
-          Function.identity(),
+          SeriesInfo::device,
           some -> new LogEntry.CreateSeries(some, /* ifNotExists= */ true));
     }
   }
@@ -55,13 +61,13 @@ final class RestoredSeries {
   private <T> void propose(
       String database,
       List<T> all,
-      Function<T, SeriesInfo> seriesOf,
+      Function<T, String> deviceOf,
       Function<List<T>, LogEntry> entryOf)
       throws StatusException {
     Map<UUID, RegionAccess> targets = new HashMap<>();
     Map<UUID, List<T>> parts = new LinkedHashMap<>();
     for (T one : all) {
-      RegionAccess region = regionOf(seriesOf.apply(one).device(), database);
+      RegionAccess region = regionOf(deviceOf.apply(one), database);
       targets.put(region.id(), region);
       parts.computeIfAbsent(region.id(), id -> new ArrayList<>()).add(one);
     }

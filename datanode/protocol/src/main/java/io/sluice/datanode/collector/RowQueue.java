@@ -4,6 +4,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.thread.WriteGroup;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.Sampling;
 import io.sluice.datanode.ingest.IngestThreads;
 import io.sluice.datanode.ingest.RejectedValues;
 import io.sluice.datanode.ingest.WriteQueue;
@@ -58,7 +59,7 @@ final class RowQueue extends WriteQueue<RowQueue.Rows, RowQueue.Written> {
       MonotonicClock clock) {
     super(threads, path, clock);
     this.threads = threads;
-    this.writer = writer;
+    this.writer = writer.declaring(Sampling.onChange(Sampling.SetBy.COLLECTOR));
     this.status = status;
   }
 

@@ -44,10 +44,10 @@ public record SeriesQueries(Session session, String description, Backoff deadlin
         "cast", List.of(pathOf(series)), List.of(new Attribute("type", "INT32")));
   }
 
-  /** Returns how some series report around a time range, by the paths that exist. */
-  public Map<String, Reporting> reporting(List<PathPattern> paths, TimeRange times)
+  /** Returns how some series report: see {@link Session#reporting}. */
+  public Map<String, Reporting> reporting(List<PathPattern> paths, boolean forTable)
       throws StatusException {
-    return session.reporting(paths, times, requireTime());
+    return session.reporting(paths, forTable, requireTime());
   }
 
   /** Reads the path, the value and the type of each series' latest point, all as text. */

@@ -7,6 +7,7 @@ import io.sluice.common.memory.HeapBudget;
 import io.sluice.common.net.LogText;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.Sampling;
 import io.sluice.datanode.ingest.RejectedValues;
 import io.sluice.datanode.ingest.WriteQueue;
 import io.sluice.datanode.mqtt.payload.Payload;
@@ -51,7 +52,11 @@ final class MessageWriter {
    * @param effect null unless the message is part of a batch of {@link SparkplugHost}
    */
   private record Parsed(
-      Message message, Rule.Retained retained, Payload payload, SparkplugReader.Effect effect) {
+      Message message, Rule rule, Payload payload, SparkplugReader.Effect effect) {
+    Sampling sampling() {
+      return effect == null ? rule.sampling() : Sampling.onChange(Sampling.SetBy.SPARKPLUG);
+    }
+
     Payload rows() {
       return payload == null ? Payload.EMPTY : payload;
     }
@@ -112,8 +117,9 @@ final class MessageWriter {
     List<WriteOutcome> written = new ArrayList<>(parsed.size());
     try (Permit unused = writer.admit(SentRow.byDevice(sent))) {
       List<Payload> payloads = parsed.stream().map(one -> one.rows().admitted()).toList();
-      for (List<Payload> run : runs(payloads)) {
-        written.addAll(writeTogether(run));
+      for (int from = 0; from < parsed.size(); from = written.size()) {
+        List<Payload> run = payloads.subList(from, endOfRun(parsed, payloads, from));
+        written.addAll(writeTogether(run, parsed.get(from).sampling()));
       }
       for (int i = 0; i < parsed.size(); i++) {
         if (parsed.get(i).effect() != null && written.get(i).code() == StatusCode.METADATA_ERROR) {
@@ -159,7 +165,7 @@ final class MessageWriter {
     Payload payload = parsed.payload();
     WriteOutcome collision = reportCollisions(payload);
     if (written.done() && collision.done() && payload.problem() == null) {
-      context.retained().stored(message, parsed.retained());
+      context.retained().stored(message, parsed.rule().retained());
     }
     String notice = parsed.effect() == null ? null : parsed.effect().notice();
     if (notice != null) {
@@ -205,13 +211,12 @@ final class MessageWriter {
         && (message.silence || scope.refusal(message.topic).isEmpty())) {
       // A retained birth may be older than the one that is in force.
       SparkplugReader.Effect effect = message.retained ? null : read(message, edgeNodes, lease);
-      return new Parsed(
-          message, Rule.Retained.DEFAULT, effect == null ? null : effect.payload(), effect);
+      return new Parsed(message, Rule.DEFAULT, effect == null ? null : effect.payload(), effect);
     }
     Rule rule = context.rules().get().match(message.topic, message.payload);
     boolean ignored =
         rule.ignored() || context.retained().skips(message, rule.retained(), fromBroker);
-    return new Parsed(message, rule.retained(), ignored ? null : read(message, rule, lease), null);
+    return new Parsed(message, rule, ignored ? null : read(message, rule, lease), null);
   }
 
   private Payload read(Message message, Rule rule, HeapBudget.Lease lease) throws StatusException {
@@ -282,23 +287,22 @@ final class MessageWriter {
     return WriteOutcome.refused(cause);
   }
 
-  /** Groups consecutive payloads whose rows one call can write. */
-  private static List<List<Payload>> runs(List<Payload> payloads) {
-    List<List<Payload>> runs = new ArrayList<>();
-    int from = 0;
-    for (int to = 1; to <= payloads.size(); to++) {
-      if (to == payloads.size() || payloads.get(to).isTyped() != payloads.get(from).isTyped()) {
-        runs.add(payloads.subList(from, to));
-        from = to;
-      }
+  /** Returns the end of the consecutive messages whose rows one call can write. */
+  private static int endOfRun(List<Parsed> parsed, List<Payload> payloads, int from) {
+    int to = from + 1;
+    while (to < payloads.size()
+        && payloads.get(to).isTyped() == payloads.get(from).isTyped()
+        && (payloads.get(to).rowCount() == 0
+            || parsed.get(to).sampling().equals(parsed.get(from).sampling()))) {
+      to++;
     }
-    return runs;
+    return to;
   }
 
-  private List<WriteOutcome> writeTogether(List<Payload> payloads) {
+  private List<WriteOutcome> writeTogether(List<Payload> payloads, Sampling sampling) {
     List<WriteOutcome> outcomes = new ArrayList<>(payloads.size());
     try {
-      List<WriteOutcome> rows = writeRows(payloads);
+      List<WriteOutcome> rows = writeRows(payloads, sampling);
       int from = 0;
       for (Payload payload : payloads) {
         outcomes.add(WriteQueue.worst(rows.subList(from, from + payload.rowCount())));
@@ -310,20 +314,22 @@ final class MessageWriter {
       }
       // A forbidden row or too many rows fail the whole call, but must not fail every message.
       int half = payloads.size() / 2;
-      outcomes.addAll(writeTogether(payloads.subList(0, half)));
-      outcomes.addAll(writeTogether(payloads.subList(half, payloads.size())));
+      outcomes.addAll(writeTogether(payloads.subList(0, half), sampling));
+      outcomes.addAll(writeTogether(payloads.subList(half, payloads.size()), sampling));
     }
     return outcomes;
   }
 
-  private List<WriteOutcome> writeRows(List<Payload> payloads) throws StatusException {
+  private List<WriteOutcome> writeRows(List<Payload> payloads, Sampling sampling)
+      throws StatusException {
     List<TypedRow> typed = new ArrayList<>();
     List<TextRow> texts = new ArrayList<>();
     for (Payload payload : payloads) {
       typed.addAll(payload.typed());
       texts.addAll(payload.texts());
     }
-    SessionWriter target = payloads.size() > 1 ? writer.forDivisibleCalls() : writer;
+    SessionWriter target =
+        (payloads.size() > 1 ? writer.forDivisibleCalls() : writer).declaring(sampling);
     if (!texts.isEmpty()) {
       return target.writeTextRows(texts.size(), texts::get);
     }

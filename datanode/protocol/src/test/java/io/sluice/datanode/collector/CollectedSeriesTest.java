@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.Sampling;
 import io.sluice.common.value.Quality;
 import io.sluice.datanode.access.Credentials;
 import io.sluice.datanode.collector.core.Batch;
@@ -221,5 +222,15 @@ class CollectedSeriesTest {
 
     assertThat(series.read(List.of(new StoredSamples.Lookup(element, NOW, NOW + Ticks.SECOND, 2))))
         .isEqualTo(batch.samples().subList(0, 2));
+  }
+
+  @Test
+  void aVariableIsSentOnChangeFromItsFirstValue() throws Exception {
+    write(valueOf(LEVEL));
+
+    try (Session session = CollectedSeries.open(sessions)) {
+      assertThat(session.schema().findSeries("root.plc.level").get(0).sampling())
+          .isEqualTo(Sampling.onChange(Sampling.SetBy.COLLECTOR));
+    }
   }
 }

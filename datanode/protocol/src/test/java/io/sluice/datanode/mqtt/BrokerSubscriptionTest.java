@@ -164,6 +164,8 @@ class BrokerSubscriptionTest extends MqttFixture {
     eventually(() -> messages("stored") == 3);
     assertThat(points("root.g.n.d", "v@quality")).containsExactly("1=192", "2=0");
     assertThat(points("root.g.n.d", "w@quality")).containsExactly("2=192");
+    assertThat(rows("SHOW SAMPLING root.g.n.d.w"))
+        .containsExactly("root.g.n.d.w on change - sparkplug true");
 
     elapsedMs.addAndGet(LONG_TIMEOUT_MS);
     eventually(() -> points("root.g.n.d", "@online").toString().endsWith("=false]"));

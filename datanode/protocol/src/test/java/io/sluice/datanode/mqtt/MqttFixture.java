@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 
 /** The MQTT service over a fake cluster, with clocks that stand still. */
@@ -110,6 +111,28 @@ abstract class MqttFixture {
       }
     }
     return points;
+  }
+
+  /** Returns the rows of a statement, each with its cells separated by spaces. */
+  List<String> rows(String statement) throws StatusException {
+    List<String> rows = new ArrayList<>();
+    try (Session session = sessions.logIn("root", "root", "127.0.0.1", ZoneOffset.UTC)) {
+      if (session.execute(statement, Session.NO_TIMEOUT) instanceof Cursor cursor) {
+        cursor.read(
+            block -> {
+              for (int i = 0; i < block.getPositionCount(); i++) {
+                int row = i;
+                rows.add(
+                    cursor.columns().stream()
+                        .map(described -> block.getColumn(described.block()))
+                        .map(column -> column.isNull(row) ? "-" : column.getObject(row).toString())
+                        .collect(Collectors.joining(" ")));
+              }
+              return block.getPositionCount();
+            });
+      }
+    }
+    return rows;
   }
 
   double count(String name, String... tags) {

@@ -650,4 +650,49 @@ class MqttListenerTest extends MqttFixture {
     assertThat(reason(client.expect(PUBACK, 1).properties())).contains("mqtt_max_message_size");
     assertThat(client.expect(PUBACK, 2).reasonCode()).isZero();
   }
+
+  @Test
+  void theFirstPointsOfASeriesDecideItsSampling() throws Exception {
+    MqttPeer client = client(MQTT_5);
+    long start = NOW_MS - 1_000_000;
+    for (int i = 0; i < 25; i++) {
+      String reading = "{'ts':%d,'%s':%s}";
+      publish(client, "p", reading.formatted(start + i * 1_000, "polled", i / 2));
+      publish(client, "p", reading.formatted(start + i * 1_000, "running", i % 2 == 0));
+      publish(client, "p", reading.formatted(start + i * 1_000 + i / 10 * 60_000, "rests", i));
+    }
+    publish(client, "p", "{'ts':%d,'setpoint':70}".formatted(start));
+
+    assertThat(rows("SHOW SAMPLING root.p.*"))
+        .containsExactly(
+            "root.p.polled sampled 1s automatic true",
+            "root.p.rests on change - automatic true",
+            "root.p.running on change - automatic true",
+            "root.p.setpoint on change - automatic false");
+    String covered =
+        "SELECT time_duration(polled), time_duration(setpoint) FROM root.p HOLD %s WHERE time < "
+            + (start + 100_000);
+    assertThat(rows(covered.formatted(""))).containsExactly("34000 100000");
+    assertThat(rows(covered.formatted("FOR 1d"))).containsExactly("100000 100000");
+  }
+
+  @Test
+  void aRuleSetsTheSamplingOfNewAndExistingSeriesUnlessAUserHas() throws Exception {
+    rules = Rules.parse("[p]\nsampling = 90s");
+    rows("INSERT INTO root.p(time, old, mine) VALUES (1, 1, 1)");
+    rows("ALTER TIMESERIES root.p.mine SET SAMPLING IRREGULAR");
+    MqttPeer client = client(MQTT_5);
+
+    publish(client, "p", "{'old':2,'mine':2,'young':2}");
+    assertThat(rows("SHOW SAMPLING"))
+        .containsExactly(
+            "root.p.mine sampled - user true",
+            "root.p.old sampled 90s rule true",
+            "root.p.young sampled 90s rule true");
+
+    rows("ALTER TIMESERIES root.p.mine SET SAMPLING AUTO");
+    rows("DELETE TIMESERIES root.p.young");
+    publish(client, "p", "{'young':3}");
+    assertThat(rows("SHOW SAMPLING")).hasSize(3).allMatch(row -> row.endsWith("90s rule true"));
+  }
 }

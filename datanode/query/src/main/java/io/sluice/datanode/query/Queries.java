@@ -12,6 +12,7 @@ import io.sluice.datanode.query.plan.ColumnOrder;
 import io.sluice.datanode.query.plan.ExpressionCompiler;
 import io.sluice.datanode.query.plan.QueryContext;
 import io.sluice.datanode.query.plan.ReportingLookup;
+import io.sluice.datanode.query.plan.SamplingDecider;
 import io.sluice.datanode.query.plan.ScanPlan;
 import io.sluice.datanode.query.plan.SelectedSeries;
 import io.sluice.datanode.query.plan.UserCalls;
@@ -116,13 +117,14 @@ public final class Queries {
     return series.held(unrestricted);
   }
 
-  /** Returns how some series report around a time range, by the paths that exist. */
-  public Map<String, Reporting> reporting(List<PathPattern> paths, TimeRange times)
+  /** Returns how some series report: see {@link ReportingLookup#of}. */
+  public Map<String, Reporting> reporting(List<PathPattern> paths, boolean forTable)
       throws StatusException {
     return ReportingLookup.of(
         held(SelectedSeries.of(regions, paths, columnOrder)),
         paths.stream().map(PathPattern::toString).toList(),
-        times);
+        forTable,
+        new SamplingDecider(unrestricted));
   }
 
   /** Returns the rows for a continuous query, as if only the given series existed. */

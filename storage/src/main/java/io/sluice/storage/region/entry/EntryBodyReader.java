@@ -69,6 +69,9 @@ final class EntryBodyReader {
   static final int ADMIT_SERIES = 97;
   static final int DISCARD_DELETED = 98;
   static final int SETTLE_SOURCE = 101;
+  static final int SET_SAMPLING = 105;
+  static final int LOAD_PROPERTIES_WITH_SAMPLING = 106;
+  static final int RESEND_SAMPLING = 107;
 
   private EntryBodyReader() {}
 
@@ -93,12 +96,17 @@ final class EntryBodyReader {
         return new LogEntry.SetDataType(TypeChangeFields.read(in));
       case START_PROPERTY_JOURNAL:
         return new LogEntry.StartPropertyJournal();
-      case LOAD_PROPERTIES:
+      case SET_SAMPLING:
+        return new LogEntry.SetSampling(SamplingFields.readUpdates(in), EntryFields.readFlag(in));
+      case RESEND_SAMPLING:
+        return new LogEntry.ResendSampling();
+      case LOAD_PROPERTIES, LOAD_PROPERTIES_WITH_SAMPLING:
         return new LogEntry.LoadProperties(
             SyncBytes.readSource(sync),
             PropertyPosition.read(sync),
             PropertyPosition.read(sync),
-            PropertyUpdateFields.read(in));
+            PropertyUpdateFields.read(in),
+            kind == LOAD_PROPERTIES ? List.of() : SamplingFields.readUpdates(in));
       case DELETE_SERIES:
         return new LogEntry.DeleteSeries(EntryFields.readPatterns(in));
       case DELETE_DATA:

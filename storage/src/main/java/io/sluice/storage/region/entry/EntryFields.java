@@ -331,4 +331,20 @@ public final class EntryFields {
       default -> throw new IllegalArgumentException("no value of type " + type);
     };
   }
+
+  public static void writeTexts(DataOutputStream out, List<String> texts) throws IOException {
+    out.writeInt(texts.size());
+    for (String text : texts) {
+      writeText(out, text);
+    }
+  }
+
+  public static List<String> readTexts(ByteBuffer in) {
+    int count = readCount(in, Integer.BYTES);
+    List<String> texts = new ArrayList<>(count);
+    for (int i = 0; i < count; i++) {
+      texts.add(readText(in));
+    }
+    return texts;
+  }
 }

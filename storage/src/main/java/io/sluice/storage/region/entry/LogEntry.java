@@ -12,6 +12,7 @@ import io.sluice.common.sync.SourceHistory;
 import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.PropertyUpdate;
+import io.sluice.storage.point.SamplingUpdate;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
@@ -110,6 +111,17 @@ public sealed interface LogEntry {
    */
   record SetDataType(TypeChange change) implements LogEntry {}
 
+  /**
+   * Sets the sampling of series, as far as the authority of each update allows. Skips series that
+   * do not exist.
+   *
+   * @param restored whether the updates come from a backup, and so replace nothing
+   */
+  record SetSampling(List<SamplingUpdate> updates, boolean restored) implements LogEntry {}
+
+  /** Makes pipes send the sampling of all series again, because a receiver has missed some. */
+  record ResendSampling() implements LogEntry {}
+
   /** Starts to record changes of properties for pipes. Without effect the second time. */
   record StartPropertyJournal() implements LogEntry {}
 
@@ -118,8 +130,20 @@ public sealed interface LogEntry {
    * Creates the missing series that have any.
    */
   record LoadProperties(
-      Source source, PropertyPosition expect, PropertyPosition set, List<PropertyUpdate> updates)
+      Source source,
+      PropertyPosition expect,
+      PropertyPosition set,
+      List<PropertyUpdate> updates,
+      List<SamplingUpdate> samplings)
       implements LogEntry {
+    /** An entry that changes no sampling. */
+    public LoadProperties(
+        Source source,
+        PropertyPosition expect,
+        PropertyPosition set,
+        List<PropertyUpdate> updates) {
+      this(source, expect, set, updates, List.of());
+    }
 
     /**
      * Returns an entry that creates the missing series, and adds the properties that the region

@@ -198,8 +198,14 @@ public final class LogEntryBytes {
       return EntryBodyReader.SET_DATA_TYPE;
     } else if (entry instanceof LogEntry.StartPropertyJournal) {
       return EntryBodyReader.START_PROPERTY_JOURNAL;
-    } else if (entry instanceof LogEntry.LoadProperties) {
-      return EntryBodyReader.LOAD_PROPERTIES;
+    } else if (entry instanceof LogEntry.LoadProperties load) {
+      return load.samplings().isEmpty()
+          ? EntryBodyReader.LOAD_PROPERTIES
+          : EntryBodyReader.LOAD_PROPERTIES_WITH_SAMPLING;
+    } else if (entry instanceof LogEntry.SetSampling) {
+      return EntryBodyReader.SET_SAMPLING;
+    } else if (entry instanceof LogEntry.ResendSampling) {
+      return EntryBodyReader.RESEND_SAMPLING;
     } else if (entry instanceof DeleteSeries) {
       return EntryBodyReader.DELETE_SERIES;
     } else if (entry instanceof DeleteData) {
@@ -300,6 +306,12 @@ public final class LogEntryBytes {
       load.expect().write(out);
       load.set().write(out);
       PropertyUpdateFields.write(out, load.updates());
+      if (!load.samplings().isEmpty()) {
+        SamplingFields.write(out, load.samplings());
+      }
+    } else if (entry instanceof LogEntry.SetSampling set) {
+      SamplingFields.write(out, set.updates());
+      out.writeBoolean(set.restored());
     } else if (entry instanceof DeleteSeries delete) {
       EntryFields.writePatterns(out, delete.patterns());
     } else if (entry instanceof DeleteData delete) {

@@ -43,6 +43,10 @@ public sealed interface Change {
   record PropertiesSet(String device, String measurement, SeriesProperties properties)
       implements Change {}
 
+  /** Sets the sampling of some series, which need not exist. */
+  record SamplingSet(String device, List<String> measurements, SamplingLayers layers)
+      implements Change {}
+
   /** A change that occurs only in regions whose properties a pipe sends or brings. */
   sealed interface OfReplicatedProperties extends Change {}
 

@@ -21,7 +21,8 @@ public record DeviceSchema(
     boolean aligned,
     SpecTable specs,
     Set<UUID> origins,
-    DeviceProperties properties) {
+    DeviceProperties properties,
+    SamplingTable sampling) {
   public static final UUID HERE = new UUID(0, 1);
 
   /** The series' spec, null for none; an alias names none. */
@@ -30,7 +31,8 @@ public record DeviceSchema(
   }
 
   public SeriesInfo info(SeriesSpec spec) {
-    return new SeriesInfo(device, aligned, spec, properties.of(spec.measurement()));
+    String name = spec.measurement();
+    return new SeriesInfo(device, aligned, spec, properties.of(name), sampling.of(name).visible());
   }
 
   /** The measurement that a name stands for: the one of that alias, or else the name itself. */
@@ -44,27 +46,34 @@ public record DeviceSchema(
   }
 
   static DeviceSchema of(String device, boolean aligned, List<SeriesSpec> added) {
-    return new DeviceSchema(device, aligned, SpecTable.EMPTY, Set.of(), DeviceProperties.NONE)
+    return new DeviceSchema(
+            device, aligned, SpecTable.EMPTY, Set.of(), DeviceProperties.NONE, SamplingTable.EMPTY)
         .with(added);
   }
 
   DeviceSchema with(List<SeriesSpec> added) {
-    return new DeviceSchema(device, aligned, specs.with(added), origins, properties);
+    return new DeviceSchema(device, aligned, specs.with(added), origins, properties, sampling);
   }
 
   DeviceSchema without(Collection<String> measurements) {
     SpecTable rest = specs.without(measurements);
-    return new DeviceSchema(device, aligned, rest, origins, properties.without(measurements));
+    return new DeviceSchema(
+        device, aligned, rest, origins, properties.without(measurements), sampling);
   }
 
   DeviceSchema writtenFrom(UUID origin) {
     Set<UUID> all = new HashSet<>(origins);
     all.add(origin);
-    return new DeviceSchema(device, aligned, specs, Set.copyOf(all), properties);
+    return new DeviceSchema(device, aligned, specs, Set.copyOf(all), properties, sampling);
   }
 
   DeviceSchema with(String measurement, SeriesProperties now) {
-    return new DeviceSchema(device, aligned, specs, origins, properties.with(measurement, now));
+    return new DeviceSchema(
+        device, aligned, specs, origins, properties.with(measurement, now), sampling);
+  }
+
+  DeviceSchema with(SamplingTable now) {
+    return new DeviceSchema(device, aligned, specs, origins, properties, now);
   }
 
   /** Whether no other cluster has written the device. */

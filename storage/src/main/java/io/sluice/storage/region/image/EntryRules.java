@@ -81,6 +81,8 @@ public final class EntryRules {
       return PropertyRules.alter(image, index, alter);
     } else if (entry instanceof LogEntry.SetDataType set) {
       return TypeRules.decide(image, index, set.change());
+    } else if (entry instanceof LogEntry.SetSampling set) {
+      return SamplingRules.set(image, index, set);
     } else if (entry instanceof DropDatabase) {
       return drop(image, index);
     } else if (entry instanceof DeleteSeries delete) {
@@ -284,6 +286,9 @@ public final class EntryRules {
       return Decision.answer(settled.get());
     }
     List<Change> changes = new ArrayList<>();
+    if (load.deletion().series()) {
+      changes.addAll(SamplingRules.withdraw(image, load));
+    }
     for (Deletion.Device deleted : load.deletion().devices()) {
       changes.addAll(deleteFrom(image, index, load, deleted));
     }

@@ -14,8 +14,9 @@ import java.util.Set;
  * Records in which order the properties of a region's series changed, so that pipes can send only
  * the changes. Each series has only its latest revision. Revisions are the same on all replicas.
  *
- * @param started false until a pipe with SyncProperties needs the journal
- * @param numbers the revision number of each series that has or had properties
+ * @param started false until a pipe needs the journal
+ * @param numbers the revision number of each series that has or had properties, and of each
+ *     {@linkplain Samplings#isPart part} of the sampling
  * @param last the newest revision
  */
 public record PropertyJournal(
@@ -47,11 +48,11 @@ public record PropertyJournal(
    * when it is created again, released from quarantine or repaired, because a receiver may then
    * have other properties for it.
    */
-  public List<Change> revisionsFor(List<Change> changes, long logIndex) {
+  public List<Change> revisionsFor(RegionImage before, List<Change> changes, long logIndex) {
     if (!started) {
       return List.of();
     }
-    Set<SeriesKey> revised = new LinkedHashSet<>();
+    Set<SeriesKey> revised = new LinkedHashSet<>(SamplingRules.revisedBy(before, changes));
     for (Change change : changes) {
       if (change instanceof Change.PropertiesSet set) {
         var series = new SeriesKey(set.device(), set.measurement());

@@ -70,6 +70,7 @@ public record RegionImage(
     PersistentMap<String, DeviceSchema> schema,
     long schemaBytes,
     TagIndex tags,
+    Samplings samplings,
     PropertyJournal propertyJournal,
     ReceivedProperties receivedProperties,
     Tombstones hidden,
@@ -113,6 +114,7 @@ public record RegionImage(
           PersistentMap.empty(),
           0,
           TagIndex.EMPTY,
+          Samplings.NONE,
           PropertyJournal.NOT_STARTED,
           ReceivedProperties.NONE,
           Tombstones.NONE,
@@ -155,13 +157,14 @@ public record RegionImage(
 
   public RegionImage replay(Change change) {
     if (change instanceof Change.SeriesAdded added) {
-      return withDevice(extended(added));
+      return withDevice(extended(added)).withSamplingFitted(added.device());
     } else if (change instanceof Change.SeriesRemoved removed) {
       DeviceSchema rest = schema.get(removed.device()).without(removed.measurements());
       ReceivedProperties received =
           receivedProperties.without(removed.device(), removed.measurements());
       return withTagsOf(rest, removed.measurements())
           .withDevice(rest)
+          .withSamplingFitted(removed.device())
           .withReceived(received)
           .withoutTypeChanges(removed);
     } else if (change instanceof Change.TypeChanged changed) {
@@ -169,6 +172,8 @@ public record RegionImage(
     } else if (change instanceof Change.PropertiesSet set) {
       DeviceSchema device = schema.get(set.device()).with(set.measurement(), set.properties());
       return withTagsOf(device, List.of(set.measurement())).withDevice(device);
+    } else if (change instanceof Change.SamplingSet set) {
+      return withSampling(set);
     } else if (change instanceof Change.PropertyJournalStarted) {
       return with(copy -> copy.propertyJournal = propertyJournal.start());
     } else if (change instanceof Change.PropertiesRevised revised) {
@@ -241,6 +246,7 @@ public record RegionImage(
   /** Returns the estimated heap of the schema, including the deletions of its series. */
   public long schemaHeapBytes() {
     return schemaBytes
+        + samplings.heapBytes()
         + hidden.heapBytes()
         + quarantine.heapBytes()
         + (long) TYPE_CHANGE_BYTES * typeChanges.size()
@@ -398,6 +404,20 @@ public record RegionImage(
         });
   }
 
+  private RegionImage withSampling(Change.SamplingSet set) {
+    DeviceSchema device = schema.get(set.device());
+    Samplings now = samplings.with(set, device == null ? SpecTable.EMPTY : device.specs());
+    RegionImage image = with(copy -> copy.samplings = now);
+    return device == null ? image : image.withDevice(device.with(now.of(set.device())));
+  }
+
+  /** Adapts the sampling of a device to series that were added or removed. */
+  private RegionImage withSamplingFitted(String device) {
+    return samplings.tables().containsKey(device)
+        ? withSampling(new Change.SamplingSet(device, List.of(), SamplingLayers.NONE))
+        : this;
+  }
+
   /** Updates the tag index for the changed series of a device. */
   private RegionImage withTagsOf(DeviceSchema now, List<String> measurements) {
     DeviceProperties before = schema.get(now.device()).properties();
@@ -517,6 +537,7 @@ public record RegionImage(
     private PersistentMap<String, DeviceSchema> schema;
     private long schemaBytes;
     private TagIndex tags;
+    private Samplings samplings;
     private PropertyJournal propertyJournal;
     private ReceivedProperties receivedProperties;
     private Tombstones hidden;
@@ -545,6 +566,7 @@ public record RegionImage(
       schema = image.schema;
       schemaBytes = image.schemaBytes;
       tags = image.tags;
+      samplings = image.samplings;
       propertyJournal = image.propertyJournal;
       receivedProperties = image.receivedProperties;
       hidden = image.hidden;
@@ -575,6 +597,7 @@ public record RegionImage(
           schema,
           schemaBytes,
           tags,
+          samplings,
           propertyJournal,
           receivedProperties,
           hidden,

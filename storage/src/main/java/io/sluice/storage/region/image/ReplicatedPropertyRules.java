@@ -31,6 +31,8 @@ public final class ReplicatedPropertyRules {
     Decision decision;
     if (entry instanceof LogEntry.StartPropertyJournal) {
       decision = startJournal(image, index);
+    } else if (entry instanceof LogEntry.ResendSampling) {
+      decision = resendSampling(image, index);
     } else if (entry instanceof LoadProperties load) {
       decision = load(image, index, load);
     } else if (image.receivedProperties().series().isEmpty()) {
@@ -38,7 +40,7 @@ public final class ReplicatedPropertyRules {
     } else {
       decision = decideWithReceived(image, index, entry);
     }
-    List<Change> revisions = image.propertyJournal().revisionsFor(decision.changes(), index);
+    List<Change> revisions = image.propertyJournal().revisionsFor(image, decision.changes(), index);
     if (revisions.isEmpty()) {
       return decision;
     }
@@ -51,7 +53,7 @@ public final class ReplicatedPropertyRules {
     if (image.propertyJournal().started() || image.dropped()) {
       return Decision.answer(new Applied(index));
     }
-    List<SeriesKey> described = new ArrayList<>();
+    List<SeriesKey> described = new ArrayList<>(image.samplings().parts());
     for (DeviceSchema device : image.schema().values()) {
       for (var series : device.properties().series().entrySet()) {
         if (!series.getValue().withoutDeadband().isEmpty()) {
@@ -62,6 +64,11 @@ public final class ReplicatedPropertyRules {
     List<Change> changes = new ArrayList<>(List.of(new Change.PropertyJournalStarted()));
     changes.addAll(image.propertyJournal().revise(described, index));
     return new Decision(new Applied(index), changes, Set.of(), false, !described.isEmpty());
+  }
+
+  private static Decision resendSampling(RegionImage image, long index) {
+    List<Change> changes = image.propertyJournal().revise(image.samplings().parts(), index);
+    return new Decision(new Applied(index), changes, Set.of(), false, !changes.isEmpty());
   }
 
   private static Decision load(RegionImage image, long index, LoadProperties load) {
@@ -90,6 +97,7 @@ public final class ReplicatedPropertyRules {
       }
     }
     draft.retrySkipped();
+    draft.apply(SamplingRules.receive(draft.image(), load.source().clusterId(), load.samplings()));
     boolean changesData = !draft.changes().isEmpty();
     draft.apply(List.of(new Change.PropertyPositionSet(load.source(), load.set())));
     return new Decision(new Applied(index), draft.changes(), Set.of(), false, changesData);
@@ -113,6 +121,7 @@ public final class ReplicatedPropertyRules {
   private static boolean isOvertaken(RegionImage image, LoadProperties load) {
     AppliedPosition points = image.appliedPositions().get(load.source());
     return points != null
+        && !load.updates().isEmpty()
         && points.epoch() == load.set().epoch()
         && Math.min(points.index(), points.cutBy()) > load.set().logIndex();
   }

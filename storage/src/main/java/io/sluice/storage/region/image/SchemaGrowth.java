@@ -49,7 +49,8 @@ public final class SchemaGrowth {
       growth.heapBytes = image.quarantine().of(wait.pipeNumber()).growthBy(wait.series());
     } else if (entry instanceof LogEntry.AlterSeries alter) {
       PropertyRules.alter(image, image.index() + 1, alter).changes().forEach(growth::addProperties);
-    } else if (entry instanceof LogEntry.StartPropertyJournal) {
+    } else if (entry instanceof LogEntry.StartPropertyJournal
+        || entry instanceof LogEntry.SetSampling) {
       growth.heapBytes = measure(image, entry);
     } else if (entry instanceof LogEntry.LoadProperties load) {
       load.defined().forEach(growth::addSeries);

@@ -32,7 +32,7 @@ public final class SchemaShare {
     return image.schemaHeapBytes()
         - image.schema().values().stream()
             .filter(device -> !device.origins().contains(sender))
-            .mapToLong(DeviceSchema::heapBytes)
+            .mapToLong(device -> device.heapBytes() + device.sampling().heapBytes())
             .sum();
   }
 }

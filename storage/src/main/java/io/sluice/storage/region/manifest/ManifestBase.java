@@ -39,6 +39,7 @@ final class ManifestBase {
     image
         .typeChanges()
         .forEach((index, change) -> changes.add(new Change.TypeChanged(index, change)));
+    changes.addAll(image.samplings().asChanges());
     changes.addAll(image.propertyJournal().asChanges());
     changes.addAll(image.receivedProperties().asChanges());
     new TreeMap<>(image.baselines())

@@ -23,10 +23,12 @@ import io.sluice.storage.region.entry.EntryFields;
 import io.sluice.storage.region.entry.PropertyFields;
 import io.sluice.storage.region.entry.RemovalsFields;
 import io.sluice.storage.region.entry.ResendFields;
+import io.sluice.storage.region.entry.SamplingFields;
 import io.sluice.storage.region.entry.SelectionStepFields;
 import io.sluice.storage.region.entry.TypeChangeFields;
 import io.sluice.storage.region.entry.UnsentDropFields;
 import io.sluice.storage.region.image.Change;
+import io.sluice.storage.region.image.SamplingLayers;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -75,6 +77,7 @@ final class ManifestRecords {
   private static final int REMOVALS_RECORDED = 94;
   private static final int SERIES_HELD_WITH_DISCARDS = 98;
   private static final int SETTLED_PROGRESS_SET = 101;
+  private static final int SAMPLING_SET = 105;
 
   private ManifestRecords() {}
 
@@ -104,7 +107,7 @@ final class ManifestRecords {
     } else if (change instanceof Change.SeriesRemoved removed) {
       out.writeByte(SERIES_REMOVED);
       EntryFields.writeText(out, removed.device());
-      writeTexts(out, removed.measurements());
+      EntryFields.writeTexts(out, removed.measurements());
     } else if (change instanceof Change.TypeChanged changed) {
       out.writeByte(TYPE_CHANGED);
       out.writeLong(changed.index());
@@ -114,6 +117,14 @@ final class ManifestRecords {
       EntryFields.writeText(out, set.device());
       EntryFields.writeText(out, set.measurement());
       PropertyFields.write(out, set.properties());
+    } else if (change instanceof Change.SamplingSet set) {
+      out.writeByte(SAMPLING_SET);
+      EntryFields.writeText(out, set.device());
+      EntryFields.writeTexts(out, set.measurements());
+      out.write(SamplingFields.encode(set.layers().user()));
+      out.write(SamplingFields.encode(set.layers().own()));
+      out.write(SamplingFields.encode(set.layers().received()));
+      SyncBytes.write(out, set.layers().route());
     } else if (change instanceof Change.OfReplicatedProperties properties) {
       PropertyRecords.write(out, properties);
     } else if (change instanceof Change.PointsHidden hidden) {
@@ -228,13 +239,22 @@ final class ManifestRecords {
         return new Change.SeriesAdded(device, aligned, EntryFields.readSpecs(in));
       case SERIES_REMOVED:
         String shrunk = EntryFields.readText(in);
-        return new Change.SeriesRemoved(shrunk, readTexts(in));
+        return new Change.SeriesRemoved(shrunk, EntryFields.readTexts(in));
       case TYPE_CHANGED:
         return new Change.TypeChanged(in.getLong(), TypeChangeFields.read(in));
       case SERIES_DESCRIBED:
         String describedDevice = EntryFields.readText(in);
         String described = EntryFields.readText(in);
         return new Change.PropertiesSet(describedDevice, described, PropertyFields.read(in));
+      case SAMPLING_SET:
+        return new Change.SamplingSet(
+            EntryFields.readText(in),
+            EntryFields.readTexts(in),
+            new SamplingLayers(
+                SamplingFields.read(in),
+                SamplingFields.read(in),
+                SamplingFields.read(in),
+                SyncBytes.readRoute(sync)));
       case PropertyRecords.JOURNAL_STARTED:
       case PropertyRecords.REVISED:
       case PropertyRecords.SOURCES_SET:
@@ -242,7 +262,7 @@ final class ManifestRecords {
         return PropertyRecords.read(kind, in, sync);
       case POINTS_HIDDEN:
         String hiddenDevice = EntryFields.readText(in);
-        List<String> measurements = readTexts(in);
+        List<String> measurements = EntryFields.readTexts(in);
         TimeRange range = EntryFields.readRange(in);
         Hidden plain = new Hidden(range, in.getLong());
         return new Change.PointsHidden(hiddenDevice, measurements, plain);
@@ -349,7 +369,7 @@ final class ManifestRecords {
     int kind = marked ? markedKind : DELETED;
     out.writeByte(plain ? POINTS_HIDDEN : kind);
     EntryFields.writeText(out, change.device());
-    writeTexts(out, change.measurements());
+    EntryFields.writeTexts(out, change.measurements());
     EntryFields.writeRange(out, hidden.range());
     out.writeLong(hidden.atIndex());
     if (!plain) {
@@ -367,7 +387,7 @@ final class ManifestRecords {
   private static Change readHidden(ByteBuffer in, DataInputStream sync, int kind)
       throws IOException {
     String device = EntryFields.readText(in);
-    List<String> measurements = readTexts(in);
+    List<String> measurements = EntryFields.readTexts(in);
     TimeRange range = EntryFields.readRange(in);
     long atIndex = in.getLong();
     boolean series = EntryFields.readFlag(in);
@@ -428,21 +448,5 @@ final class ManifestRecords {
       merged.add(SealedFileFields.read(in, route, files));
     }
     return new Change.FilesMerged(gone, merged);
-  }
-
-  private static void writeTexts(DataOutputStream out, List<String> texts) throws IOException {
-    out.writeInt(texts.size());
-    for (String text : texts) {
-      EntryFields.writeText(out, text);
-    }
-  }
-
-  private static List<String> readTexts(ByteBuffer in) {
-    int count = EntryFields.readCount(in, Integer.BYTES);
-    List<String> texts = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) {
-      texts.add(EntryFields.readText(in));
-    }
-    return texts;
   }
 }

@@ -117,7 +117,7 @@ final class RegionStateMachine {
     }
     List<Change> created = draft.changes();
     if (!created.isEmpty()) {
-      created.addAll(image.propertyJournal().revisionsFor(created, index));
+      created.addAll(image.propertyJournal().revisionsFor(image, created, index));
     }
     ingestedPoints.add(memory.insert(index, route, written, created, rows(entry)));
     return new Applied(index);

@@ -20,8 +20,10 @@ import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.common.sync.SourceHistory;
 import io.sluice.common.sync.StoredSeries;
 import io.sluice.common.sync.rows.SeriesPoints;
+import io.sluice.common.time.Sampling;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.PropertyUpdate;
+import io.sluice.storage.point.SamplingUpdate;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesProperties;
@@ -67,6 +69,7 @@ import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -482,11 +485,22 @@ class LogEntryBytesTest {
             null,
             RECORD,
             List.of(new SeriesPoints(stored, new long[] {1}, new long[] {2}, 1)));
+    var samplings =
+        List.of(
+            new SamplingUpdate(
+                "root.v.d0",
+                List.of("a", "b"),
+                Sampling.sampled(Duration.ofSeconds(10), Sampling.SetBy.RULE),
+                Route.of(SOURCE.clusterId())));
     return List.of(
         rows,
         new LogEntry.Received(new Overlap(9, 2, List.of()), true, rows),
         new LogEntry.SetDataType(new TypeChange("root.v.d0", series.spec(), Route.HERE)),
         new LogEntry.StartPropertyJournal(),
+        new LogEntry.SetSampling(samplings, true),
+        new LogEntry.ResendSampling(),
+        new LogEntry.LoadProperties(
+            SOURCE, PropertyPosition.NONE, new PropertyPosition(1, 5, 6, 4), List.of(), samplings),
         new LogEntry.LoadProperties(
             SOURCE,
             new PropertyPosition(1, 2, 3, 4),

@@ -9,6 +9,7 @@ import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceHistory;
+import io.sluice.common.time.Sampling;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesProperties;
@@ -34,11 +35,13 @@ import io.sluice.storage.region.image.Change;
 import io.sluice.storage.region.image.FileOrders;
 import io.sluice.storage.region.image.PropertyJournal;
 import io.sluice.storage.region.image.PropertySources;
+import io.sluice.storage.region.image.SamplingLayers;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -64,6 +67,14 @@ class ManifestRecordsTest {
         new Change.SeriesRemoved(DEVICE, List.of("s")),
         new Change.TypeChanged(1, new TypeChange(DEVICE, SPEC, Route.HERE)),
         new Change.PropertiesSet(DEVICE, "s", PROPERTIES),
+        new Change.SamplingSet(
+            DEVICE,
+            List.of("s"),
+            new SamplingLayers(
+                Sampling.sampled(Duration.ofMillis(5), Sampling.SetBy.IMPORT),
+                Sampling.undecided(Sampling.SetBy.MQTT),
+                Sampling.onChange(Sampling.SetBy.SPARKPLUG),
+                Route.of(CLUSTER))),
         new Change.PropertyJournalStarted(),
         new Change.PropertiesRevised(new PropertyJournal.Revision(1, 2, KEY)),
         new Change.PropertySourcesSet(KEY, new PropertySources(PROPERTIES, List.of(), null)),

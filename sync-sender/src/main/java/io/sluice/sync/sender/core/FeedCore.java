@@ -174,6 +174,8 @@ public final class FeedCore {
       room.follow(changed);
     } else if (event instanceof FeedEvent.Overwritten overwritten) {
       health.shared(overwritten.shared(), nowMs);
+    } else if (event instanceof FeedEvent.SamplingFound) {
+      properties.samplingFound(feeding());
     } else if (event instanceof FeedEvent.Heard) {
       watchdog.moved(nowMs);
     } else if (event instanceof FeedEvent.PrioritiesFound) {

@@ -71,7 +71,8 @@ public sealed interface FeedEffect {
    * Read the next batch of properties; answered with the same token by PropertiesRead or
    * PropertiesReadFailed.
    */
-  record ReadProperties(long token, List<PropertyPosition> positions, long upToIndex)
+  record ReadProperties(
+      long token, List<PropertyPosition> positions, long upToIndex, boolean withSampling)
       implements FeedEffect {}
 
   /**

@@ -122,6 +122,9 @@ public sealed interface FeedEvent {
   /** Another cluster has written a device that this pipe sent earlier. */
   record Overwritten(Frame.Shared shared) implements FeedEvent {}
 
+  /** The region has stored the sampling of a series for the first time. */
+  record SamplingFound() implements FeedEvent {}
+
   /** Answer to {@link FeedEffect.ReadProperties}; without a batch if nothing has changed. */
   record PropertiesRead(long token, Optional<Frame.Properties> batch) implements FeedEvent {}
 

@@ -3,22 +3,24 @@ package io.sluice.sync.sender.core;
 import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.sync.frame.Opening;
 import java.util.List;
 
 /**
- * Sends the changes of tags, attributes and aliases in one session, one batch for each request of
- * the receiver. A change is sent after the receiver has applied the changesets up to its log index,
- * so that an older deletion cannot erase it. Pure; owned by one feed.
+ * Sends the changes of tags, attributes, aliases and sampling in one session, one batch for each
+ * request of the receiver. A change is sent after the receiver has applied the changesets up to its
+ * log index, so that an older deletion cannot erase it. Pure; owned by one feed.
  */
 final class PropertyFlow {
   private static final int FIRST_PROTOCOL_VERSION = 4;
   private static final long READ_RETRY_MS = 5_000;
 
-  private final boolean enabled;
+  private final boolean syncProperties;
   private final RangeFlow ranges;
   private final List<FeedEffect> effects;
 
-  private boolean receiverKnowsProperties;
+  private int protocolVersion;
+  private boolean hasSampling;
 
   /** The receiver's positions while it waits for a batch, otherwise null. */
   private List<PropertyPosition> requested;
@@ -40,14 +42,32 @@ final class PropertyFlow {
   private String receiverWarning = "";
   private String readFailure = "";
 
-  PropertyFlow(boolean enabled, RangeFlow ranges, List<FeedEffect> effects) {
-    this.enabled = enabled;
+  PropertyFlow(boolean syncProperties, RangeFlow ranges, List<FeedEffect> effects) {
+    this.syncProperties = syncProperties;
     this.ranges = ranges;
     this.effects = effects;
   }
 
   void greeted(int protocolVersion) {
-    receiverKnowsProperties = protocolVersion >= FIRST_PROTOCOL_VERSION;
+    this.protocolVersion = protocolVersion;
+  }
+
+  /** A pipe without SyncProperties offers nothing until the region has a sampling to send. */
+  void samplingFound(boolean inSession) {
+    boolean offered = enabled();
+    hasSampling = true;
+    if (inSession && !offered) {
+      deliveredTo = ranges.position();
+      begin();
+    }
+  }
+
+  private boolean enabled() {
+    return syncProperties || (hasSampling && receiverKnowsSampling());
+  }
+
+  private boolean receiverKnowsSampling() {
+    return protocolVersion >= Opening.VERSION_8;
   }
 
   /** Starts a session. The warning of the last one remains until the receiver replaces it. */
@@ -56,9 +76,9 @@ final class PropertyFlow {
     reading = 0;
     retryReadAtMs = Long.MAX_VALUE;
     deliveredTo = Math.min(deliveredTo, ranges.position());
-    if (enabled && receiverKnowsProperties) {
+    if (enabled() && protocolVersion >= FIRST_PROTOCOL_VERSION) {
       effects.add(new FeedEffect.Send(new Frame.PropertiesOffered()));
-    } else if (enabled) {
+    } else if (syncProperties) {
       receiverWarning =
           "tags, attributes and aliases are not sent because the receiver runs a version older"
               + " than 0.3.0. They are sent after its upgrade";
@@ -66,7 +86,7 @@ final class PropertyFlow {
   }
 
   void received(Frame.OfProperties frame) {
-    if (!enabled) {
+    if (!enabled()) {
       return;
     }
     if (frame instanceof Frame.PropertyWarning warning) {
@@ -84,7 +104,8 @@ final class PropertyFlow {
     if (requested != null && reading == 0 && retryReadAtMs == Long.MAX_VALUE && mayHaveMore) {
       reading = ++tokens;
       readingUpTo = ranges.position();
-      effects.add(new FeedEffect.ReadProperties(reading, requested, readingUpTo));
+      effects.add(
+          new FeedEffect.ReadProperties(reading, requested, readingUpTo, receiverKnowsSampling()));
     }
   }
 
@@ -122,7 +143,7 @@ final class PropertyFlow {
   /** Returns whether changes may be on their way. A pipe with a warning does not wait for them. */
   boolean pending() {
     boolean delivered = requested != null && readSinceRequest && deliveredTo >= ranges.position();
-    return enabled && !delivered && warning().isEmpty();
+    return enabled() && !delivered && warning().isEmpty();
   }
 
   /** Returns whether the receiver has yet to answer an offer or a batch. */

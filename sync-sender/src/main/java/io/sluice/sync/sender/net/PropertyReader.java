@@ -34,7 +34,7 @@ record PropertyReader(
     var wanted = new Wanted(pipe.number(), pipe.scope(), pipe.syncDeletions(), receiver);
     try {
       Optional<Frame.Properties> batch =
-          region.propertiesAfter(read.positions(), read.upToIndex(), wanted);
+          region.propertiesAfter(read.positions(), read.upToIndex(), read.withSampling(), wanted);
       var event = new FeedEvent.PropertiesRead(read.token(), batch);
       long delayMs = batch.map(this::delayMs).orElse(0L);
       var unused = loop.schedule(() -> post.accept(event), delayMs, TimeUnit.MILLISECONDS);

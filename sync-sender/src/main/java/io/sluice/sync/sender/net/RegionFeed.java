@@ -62,6 +62,7 @@ public final class RegionFeed implements Feed {
   private final FeedCore core;
   private final OpenChangesets changesets;
   private final PropertyReader properties;
+  private boolean hasSampling;
   private volatile ScheduledFuture<?> nextTick;
 
   private final AdvanceSignal advances;
@@ -391,6 +392,10 @@ public final class RegionFeed implements Feed {
         changesets.release(opened.token());
       }
       return;
+    }
+    if (!hasSampling && region.hasSampling()) {
+      hasSampling = true;
+      core.step(new FeedEvent.SamplingFound(), clock.nowMs()).forEach(this::carryOut);
     }
     core.step(event, clock.nowMs()).forEach(this::carryOut);
     restriction

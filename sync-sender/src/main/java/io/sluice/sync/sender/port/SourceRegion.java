@@ -150,11 +150,18 @@ public interface SourceRegion {
    * all changes up to {@code upToIndex}.
    *
    * @param received the positions of the receiving regions
+   * @param withSampling whether the receiver also accepts the sampling of series
    * @throws IOException when they cannot be read; trying again may help
    */
   default Optional<Frame.Properties> propertiesAfter(
-      List<PropertyPosition> received, long upToIndex, Wanted wanted) throws IOException {
+      List<PropertyPosition> received, long upToIndex, boolean withSampling, Wanted wanted)
+      throws IOException {
     return Optional.empty();
+  }
+
+  /** Returns whether a series has a stored sampling, which every pipe sends. Not blocking. */
+  default boolean hasSampling() {
+    return false;
   }
 
   /**

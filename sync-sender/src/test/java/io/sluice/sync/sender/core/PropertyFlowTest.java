@@ -82,4 +82,22 @@ class PropertyFlowTest {
     flow.read(new FeedEvent.PropertiesRead(lastRead(), Optional.empty()));
     assertThat(flow.health()).isEqualTo(Health.NORMAL);
   }
+
+  @Test
+  void aPipeWithoutPropertiesOffersOnlyTheSamplingAndOnlyToANewReceiver() {
+    var plain = new PropertyFlow(false, ranges, effects);
+    plain.greeted(8);
+    plain.begin();
+    assertThat(effects).isEmpty();
+
+    plain.samplingFound(/* inSession= */ true);
+    assertThat(effects).containsExactly(new FeedEffect.Send(new Frame.PropertiesOffered()));
+
+    effects.clear();
+    plain.greeted(7);
+    plain.begin();
+    assertThat(effects).isEmpty();
+    assertThat(plain.pending()).isFalse();
+    assertThat(plain.health()).isEqualTo(Health.NORMAL);
+  }
 }

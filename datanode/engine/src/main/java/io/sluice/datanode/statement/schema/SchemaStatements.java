@@ -5,6 +5,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.Route;
 import io.sluice.common.time.TimeRange;
+import io.sluice.datanode.query.plan.SamplingDecider;
 import io.sluice.datanode.query.plan.SelectedSeries;
 import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
@@ -40,12 +41,15 @@ public final class SchemaStatements {
   private final TemplatedSeries templated;
   private final PathTree tree;
   private final DeviceTable devices;
+  private final SamplingStatements sampling;
 
   public SchemaStatements(
       ClusterRegions regions,
       SeriesTypes types,
       SeriesDefinitions definitions,
-      Templates templates) {
+      Templates templates,
+      SamplingDecider decider) {
+    this.sampling = new SamplingStatements(regions, decider);
     this.regions = regions;
     this.types = types;
     this.templated = new TemplatedSeries(templates);
@@ -67,6 +71,9 @@ public final class SchemaStatements {
     }
     if (statement instanceof SeriesStatement.Show show) {
       return SeriesTable.of(regions, show).result();
+    }
+    if (statement instanceof SeriesStatement.ShowSampling show) {
+      return sampling.show(show);
     }
     if (statement instanceof SeriesStatement.Count count) {
       return count(count);
@@ -116,6 +123,9 @@ public final class SchemaStatements {
     PathPattern pattern = PathPattern.of(alter.path());
     if (alter.alteration() instanceof Alteration.SetDataType set && pattern.hasWildcard()) {
       return widenAll(pattern, set);
+    }
+    if (alter.alteration() instanceof Alteration.SetSampling set) {
+      return sampling.set(pattern, set.sampling());
     }
     int last = alter.path().size() - 1;
     String device = String.join(".", alter.path().subList(0, last));

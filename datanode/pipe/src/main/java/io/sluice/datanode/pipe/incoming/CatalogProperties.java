@@ -8,12 +8,13 @@ import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.PropertyState;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.Source;
+import io.sluice.common.time.Sampling;
 import io.sluice.datanode.pipe.outgoing.PropertyBatchBytes;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.storage.point.PropertyLayer;
 import io.sluice.storage.point.PropertyUpdate;
-import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.point.SamplingUpdate;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.sync.receiver.port.CorruptChangesetException;
@@ -27,6 +28,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Stores the tags, attributes and aliases of one source in the regions of a database. */
 record CatalogProperties(ClusterRegions regions, TargetCalls calls, Source source, String database)
@@ -56,21 +60,25 @@ record CatalogProperties(ClusterRegions regions, TargetCalls calls, Source sourc
   @Override
   public Batch decode(ByteBuffer content) throws CorruptChangesetException {
     try {
-      List<PropertyUpdate> updates = PropertyBatchBytes.decode(content);
-      updates.forEach(this::validate);
-      return new Updates(this, updates);
+      PropertyBatchBytes.Content batch = PropertyBatchBytes.decode(content);
+      batch.updates().forEach(this::validate);
+      batch.samplings().forEach(update -> validate(update.device(), update.measurements()));
+      return new Updates(this, batch);
     } catch (IOException | IllegalArgumentException e) {
       throw new CorruptChangesetException("a batch was rejected because " + e.getMessage(), e);
     }
   }
 
-  private void validate(PropertyUpdate update) {
-    SeriesKey series = update.series().key();
-    if (!(series.device() + ".").startsWith(database + ".")) {
-      throw new IllegalArgumentException(series.path() + " is not in the database " + database);
+  private void validate(String device, List<String> measurements) {
+    if (!(device + ".").startsWith(database + ".")) {
+      throw new IllegalArgumentException(device + " is not in the database " + database);
     }
-    PathPattern.split(series.device()).forEach(CatalogProperties::requireNode);
-    requireNode(series.measurement());
+    PathPattern.split(device).forEach(CatalogProperties::requireNode);
+    measurements.forEach(CatalogProperties::requireNode);
+  }
+
+  private void validate(PropertyUpdate update) {
+    validate(update.series().device(), List.of(update.series().spec().measurement()));
     for (PropertyLayer layer : update.layers()) {
       if (layer.properties().alias() != null) {
         requireNode(layer.properties().alias());
@@ -87,7 +95,7 @@ record CatalogProperties(ClusterRegions regions, TargetCalls calls, Source sourc
 
   /** Every region gets an entry, even without series, so that its position advances. */
   private List<SeriesConflict> load(
-      List<PropertyUpdate> updates, Map<UUID, PropertyState> expect, PropertyPosition set)
+      PropertyBatchBytes.Content batch, Map<UUID, PropertyState> expect, PropertyPosition set)
       throws TargetUnavailableException {
     if (set.equals(PropertyPosition.NONE)) {
       // A region would take it for a restore, and create series that no privilege was checked for.
@@ -98,16 +106,24 @@ record CatalogProperties(ClusterRegions regions, TargetCalls calls, Source sourc
       throw new TargetUnavailableException("the regions of " + database + " have changed");
     }
     int slots = regions.catalog().getSeriesSlotNum();
-    List<List<PropertyUpdate>> parts = new ArrayList<>();
-    targets.forEach(region -> parts.add(new ArrayList<>()));
-    for (PropertyUpdate update : updates) {
-      parts.get(SeriesSlot.of(update.series().device(), slots) % targets.size()).add(update);
-    }
+    Function<String, Integer> targetOf = device -> SeriesSlot.of(device, slots) % targets.size();
+    Map<Integer, List<PropertyUpdate>> updates =
+        batch.updates().stream()
+            .collect(Collectors.groupingBy(one -> targetOf.apply(one.series().device())));
+    Map<Integer, List<SamplingUpdate>> samplings =
+        batch.samplings().stream()
+            .collect(Collectors.groupingBy(one -> targetOf.apply(one.device())));
     List<SeriesConflict> conflicts = new ArrayList<>();
     for (int i = 0; i < targets.size(); i++) {
       RegionAccess region = targets.get(i);
       PropertyPosition position = expect.get(region.id()).position();
-      var entry = new LogEntry.LoadProperties(source, position, set, parts.get(i));
+      var entry =
+          new LogEntry.LoadProperties(
+              source,
+              position,
+              set,
+              updates.getOrDefault(i, List.of()),
+              samplings.getOrDefault(i, List.of()));
       ApplyResult result = new RoutedTarget(region, calls).propose(entry);
       if (result instanceof ApplyResult.Conflicts rejected) {
         conflicts.addAll(rejected.conflicts());
@@ -118,20 +134,26 @@ record CatalogProperties(ClusterRegions regions, TargetCalls calls, Source sourc
     return conflicts;
   }
 
-  private record Updates(CatalogProperties target, List<PropertyUpdate> updates) implements Batch {
+  private record Updates(CatalogProperties target, PropertyBatchBytes.Content batch)
+      implements Batch {
     @Override
     public List<DeviceSeries> series() {
-      return updates.stream()
-          .filter(update -> !update.layers().isEmpty())
-          .map(update -> update.series().key())
-          .map(key -> new DeviceSeries(key.device(), List.of(key.measurement())))
-          .toList();
+      Stream<DeviceSeries> described =
+          batch.updates().stream()
+              .filter(update -> !update.layers().isEmpty())
+              .map(update -> update.series().key())
+              .map(key -> new DeviceSeries(key.device(), List.of(key.measurement())));
+      Stream<DeviceSeries> sampled =
+          batch.samplings().stream()
+              .filter(update -> !update.sampling().equals(Sampling.UNDECIDED))
+              .map(update -> new DeviceSeries(update.device(), update.measurements()));
+      return Stream.concat(described, sampled).toList();
     }
 
     @Override
     public List<SeriesConflict> load(Map<UUID, PropertyState> expect, PropertyPosition set)
         throws TargetUnavailableException {
-      return target.load(updates, expect, set);
+      return target.load(batch, expect, set);
     }
   }
 }

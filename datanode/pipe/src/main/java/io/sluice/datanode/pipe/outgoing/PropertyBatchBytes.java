@@ -1,7 +1,9 @@
 package io.sluice.datanode.pipe.outgoing;
 
 import io.sluice.storage.point.PropertyUpdate;
+import io.sluice.storage.point.SamplingUpdate;
 import io.sluice.storage.region.entry.PropertyUpdateFields;
+import io.sluice.storage.region.entry.SamplingFields;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
@@ -20,9 +22,15 @@ public final class PropertyBatchBytes {
 
   private PropertyBatchBytes() {}
 
-  static ByteBuffer encode(List<PropertyUpdate> updates) throws IOException {
+  /** What one frame changes. */
+  public record Content(List<PropertyUpdate> updates, List<SamplingUpdate> samplings) {}
+
+  static ByteBuffer encode(Content content) throws IOException {
     var plain = new ByteArrayOutputStream();
-    PropertyUpdateFields.write(new DataOutputStream(plain), updates);
+    PropertyUpdateFields.write(new DataOutputStream(plain), content.updates());
+    if (!content.samplings().isEmpty()) {
+      SamplingFields.write(new DataOutputStream(plain), content.samplings());
+    }
     var compressed = new ByteArrayOutputStream();
     try (var out = new DeflaterOutputStream(compressed)) {
       plain.writeTo(out);
@@ -35,7 +43,7 @@ public final class PropertyBatchBytes {
    *
    * @throws IOException if it is malformed or too large
    */
-  public static List<PropertyUpdate> decode(ByteBuffer content) throws IOException {
+  public static Content decode(ByteBuffer content) throws IOException {
     byte[] compressed = new byte[content.remaining()];
     content.duplicate().get(compressed);
     try (InputStream in = new InflaterInputStream(new ByteArrayInputStream(compressed))) {
@@ -44,10 +52,12 @@ public final class PropertyBatchBytes {
         throw new IOException("it has more than " + INFLATED_BYTES_MAX + " bytes");
       }
       List<PropertyUpdate> updates = PropertyUpdateFields.read(plain);
+      List<SamplingUpdate> samplings =
+          plain.hasRemaining() ? SamplingFields.readUpdates(plain) : List.of();
       if (plain.hasRemaining()) {
         throw new IOException("it has " + plain.remaining() + " bytes after its end");
       }
-      return updates;
+      return new Content(updates, samplings);
     } catch (BufferUnderflowException | IllegalArgumentException e) {
       throw new IOException("it is malformed: " + e, e);
     }

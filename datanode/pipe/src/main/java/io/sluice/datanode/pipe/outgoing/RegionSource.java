@@ -501,16 +501,25 @@ public final class RegionSource implements SourceRegion {
 
   @Override
   public Optional<Frame.Properties> propertiesAfter(
-      List<PropertyPosition> received, long upToIndex, Wanted wanted) throws IOException {
+      List<PropertyPosition> received, long upToIndex, boolean withSampling, Wanted wanted)
+      throws IOException {
     RegionImage image = region.image();
     if (!image.propertyJournal().started() && !image.dropped()) {
       propose(new LogEntry.StartPropertyJournal());
     }
+    if (withSampling && PropertyExport.missedSampling(received, wanted)) {
+      propose(new LogEntry.ResendSampling());
+    }
     Optional<Frame.Properties> batch =
-        PropertyExport.next(region.image(), received, upToIndex, wanted);
+        PropertyExport.next(region.image(), received, upToIndex, withSampling, wanted);
     // An outdated selection must not consume the revisions that a switch makes for added series.
     selections.requireCurrent(wanted);
     return batch;
+  }
+
+  @Override
+  public boolean hasSampling() {
+    return !region.image().samplings().tables().isEmpty();
   }
 
   @Override

@@ -6,7 +6,6 @@ import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.frame.Frame;
-import io.sluice.storage.point.PropertyUpdate;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesProperties;
@@ -35,7 +34,8 @@ final class PropertyCluster {
 
   Source source = new Source(UUID.randomUUID(), UUID.randomUUID());
   RegionImage image = RegionImage.EMPTY;
-  PipeScope scope = PipeScope.from(0);
+  PipeScope scope = new PipeScope(PipeScope.from(0).selection(), PipeScope.from(0).prefix(), true);
+  boolean acceptsSampling = true;
   long pipeNumber = 1;
 
   PropertyCluster() {
@@ -100,14 +100,18 @@ final class PropertyCluster {
       throws IOException {
     PropertyPosition position = receiver.image.receivedProperties().state(source).position();
     var wanted = new Wanted(pipeNumber, scope, true, receiver.source.clusterId());
+    if (receiver.acceptsSampling && PropertyExport.missedSampling(List.of(position), wanted)) {
+      apply(new LogEntry.ResendSampling());
+    }
     Optional<Frame.Properties> batch =
-        PropertyExport.next(image, List.of(position), upToIndex, wanted);
+        PropertyExport.next(image, List.of(position), upToIndex, receiver.acceptsSampling, wanted);
     if (batch.isEmpty()) {
       return Optional.empty();
     }
-    List<PropertyUpdate> updates = PropertyBatchBytes.decode(batch.get().content());
+    PropertyBatchBytes.Content content = PropertyBatchBytes.decode(batch.get().content());
     return Optional.of(
-        new LogEntry.LoadProperties(source, position, batch.get().position(), updates));
+        new LogEntry.LoadProperties(
+            source, position, batch.get().position(), content.updates(), content.samplings()));
   }
 
   /** Sends all changes, and returns the names of the series that crossed the link. */

@@ -318,7 +318,8 @@ class PropertyReplicationTest {
   void malformedAndOversizedBatchesAreRejected() throws IOException {
     var huge =
         new PropertyUpdate(series("x".repeat(PropertyBatchBytes.INFLATED_BYTES_MAX)), List.of());
-    ByteBuffer oversized = PropertyBatchBytes.encode(List.of(huge));
+    ByteBuffer oversized =
+        PropertyBatchBytes.encode(new PropertyBatchBytes.Content(List.of(huge), List.of()));
     assertThatThrownBy(() -> PropertyBatchBytes.decode(oversized))
         .hasMessageContaining("more than");
     assertThatThrownBy(() -> PropertyBatchBytes.decode(oversized.slice(0, 20)))

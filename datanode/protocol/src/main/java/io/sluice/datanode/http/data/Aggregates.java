@@ -22,7 +22,7 @@ record Aggregates(List<WindowFunction> functions, List<Attribute> attributes) {
   /** Reads {@code functions}, {@code method} and {@code max_gap}. */
   static Aggregates parse(LinkParameters parameters, LinkTimes times, Holding holding)
       throws HttpException {
-    boolean held = holding.hold() != null;
+    boolean held = holding.hold() != null && !holding.automatic();
     List<WindowFunction> functions = new ArrayList<>();
     for (String word : parameters.get("functions", "avg").split(",", -1)) {
       WindowFunction function = function(word.strip(), parameters);
@@ -35,7 +35,7 @@ record Aggregates(List<WindowFunction> functions, List<Attribute> attributes) {
       throw HttpException.badRequest(
           "Held values have no sum. Use avg or counter_increase, or remove hold.");
     }
-    if ((!held || holding.automatic()) && functions.contains(WindowFunction.COVERAGE)) {
+    if (holding.hold() == null && functions.contains(WindowFunction.COVERAGE)) {
       throw HttpException.badRequest(
           "The function coverage needs held values in all series. Use hold=true, or hold=10m or the like.");
     }
@@ -79,6 +79,32 @@ record Aggregates(List<WindowFunction> functions, List<Attribute> attributes) {
       attributes.add(new Attribute("maxGap", ticks + times.base().precision().word()));
     }
     return List.copyOf(attributes);
+  }
+
+  /** Returns whether all functions ask about the stored points, whatever their sampling. */
+  boolean isOfPoints() {
+    return functions.stream().allMatch(one -> one == WindowFunction.COUNT || needsPoints(one));
+  }
+
+  private boolean needsPoints(WindowFunction function) {
+    return function == WindowFunction.SUM
+        || (function == WindowFunction.TIME_WEIGHTED_AVG && !attributes.isEmpty());
+  }
+
+  /** Throws an error with status 400 if a function does not suit the way a series is read. */
+  void check(SeriesInfo series, boolean held) throws HttpException {
+    if (held && functions.stream().anyMatch(this::needsPoints)) {
+      throw HttpException.badRequest(
+          ("The values of %s are held, because they are sent on change or have qualities. Held values"
+                  + " have no sum, method or max_gap. Request these in a link of their own, or add"
+                  + " hold=false to apply all functions to the stored points.")
+              .formatted(series.key().path()));
+    }
+    if (!held && functions.contains(WindowFunction.COVERAGE)) {
+      throw HttpException.badRequest(
+          "The function coverage needs held values in all series, but %s is sampled. Use hold=true, or hold=10m or the like."
+              .formatted(series.key().path()));
+    }
   }
 
   /** Returns whether a query may need every point instead of statistics. */

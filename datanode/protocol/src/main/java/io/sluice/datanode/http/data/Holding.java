@@ -4,11 +4,11 @@ import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
-import io.sluice.datanode.http.HttpException;
 import io.sluice.datanode.http.SeriesQueries;
 import io.sluice.datanode.query.held.Reporting;
 import io.sluice.sql.statement.Hold;
 import io.sluice.storage.point.SeriesInfo;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -17,11 +17,12 @@ import java.util.function.Function;
  * The parameter {@code hold}.
  *
  * @param hold null if no value is held
- * @param automatic whether each series is held only if it needs to be
+ * @param automatic whether the sampling of each series decides
  */
 record Holding(Hold hold, boolean automatic) {
-  /** Each series costs three samples. */
-  private static final int AUTOMATIC_SERIES_MAX = 1_000;
+  static final Holding NONE = new Holding(null, false);
+
+  private static final int LOOKUP_SERIES_MAX = 1_000;
 
   /**
    * How one series is read.
@@ -32,29 +33,25 @@ record Holding(Hold hold, boolean automatic) {
   record Rule(Hold hold, TimeRange unheld) {}
 
   Function<SeriesInfo, Rule> resolve(
-      List<SeriesInfo> series, TimeRange times, SeriesQueries queries)
-      throws HttpException, StatusException {
+      List<SeriesInfo> series, TimeRange times, SeriesQueries queries) throws StatusException {
     if (!automatic) {
       return one -> new Rule(hold, TimeRange.NONE);
     }
-    if (series.size() > AUTOMATIC_SERIES_MAX) {
-      throw HttpException.badRequest(
-          "The link selects %d series, but hold=auto is limited to %d. Select fewer series, or use hold=true or hold=false."
-              .formatted(series.size(), AUTOMATIC_SERIES_MAX));
-    }
-    Map<String, Reporting> byPath =
-        queries.reporting(
-            series.stream().map(one -> PathPattern.parse(one.key().path())).toList(), times);
-    if (byPath.size() < series.size()) {
-      throw SeriesQueries.seriesDeleted();
+    Map<String, Reporting> held = new HashMap<>();
+    for (int from = 0; from < series.size(); from += LOOKUP_SERIES_MAX) {
+      List<PathPattern> paths =
+          series.subList(from, Math.min(from + LOOKUP_SERIES_MAX, series.size())).stream()
+              .map(one -> PathPattern.parse(one.key().path()))
+              .toList();
+      held.putAll(queries.reporting(paths, /* forTable= */ true));
     }
     TimePrecision precision = queries.session().precision();
     return one -> {
-      Reporting reporting = byPath.get(one.key().path());
-      return reporting.hasEqualReadings()
+      Reporting reporting = held.get(one.key().path());
+      return reporting == null
           ? new Rule(null, TimeRange.NONE)
           : new Rule(
-              reporting.hold(reporting.ticksMax(precision), hold.now()),
+              reporting.hold(reporting.series().sampling().ticksMax(precision), hold.now()),
               reporting.beyondHorizon(times));
     };
   }

@@ -173,7 +173,7 @@ final class LinkTimes {
   }
 
   Holding holding() throws HttpException {
-    String text = parameters.get("hold", "false");
+    String text = parameters.get("hold", "auto");
     String advice = "Use true, false, auto, or the longest time that a value lasts, such as 10m.";
     Hold hold =
         switch (text) {

@@ -51,6 +51,9 @@ final class WindowTable {
                 .formatted(function.word()));
       }
     }
+    for (SeriesInfo one : series) {
+      windowing.aggregates().check(one, holds.apply(one) != null);
+    }
     if (windowing.wide()) {
       writeWide(series, holds);
     } else {

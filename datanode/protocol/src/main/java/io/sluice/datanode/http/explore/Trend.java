@@ -1,6 +1,8 @@
 package io.sluice.datanode.http.explore;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.Sampling;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.http.ColumnText;
 import io.sluice.datanode.http.Request;
@@ -29,6 +31,9 @@ final class Trend {
   private long points;
   private String refusal;
 
+  /** Whether the series has a point before the range. */
+  boolean beganEarlier;
+
   Trend(Reporting reporting, Hold hold, long stateTicksMin, Request request) {
     this.reporting = reporting;
     this.hold = hold;
@@ -51,7 +56,7 @@ final class Trend {
 
   /** Returns the last time that a query with HOLD can know. */
   long knownUntil() {
-    return Math.min(hold.now(), reporting.horizon().orElse(Long.MAX_VALUE));
+    return Math.min(hold.now(), reporting.horizon());
   }
 
   /** Returns the time from the first span to the last, which is empty if there is none. */
@@ -98,12 +103,15 @@ final class Trend {
     refusal = reason;
   }
 
-  Map<String, Object> toJson() {
+  Map<String, Object> toJson(TimePrecision precision) {
+    Sampling sampling = series().sampling();
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("type", type().name());
-    json.put("interval", Long.toString(reporting.interval()));
-    json.put("collected", reporting.horizon().isPresent());
-    json.put("beganEarlier", reporting.beganEarlier());
+    json.put("interval", Long.toString(sampling.interval(precision)));
+    json.put("onChange", sampling.isOnChange());
+    json.put("samplingSetBy", sampling.setByText());
+    json.put("collected", reporting.collected());
+    json.put("beganEarlier", beganEarlier);
     json.put("points", hasStates() ? null : points);
     json.put("refusal", refusal);
     json.put("spans", spans.stream().map(Span::toJson).toList());

@@ -70,7 +70,7 @@ public final class TrendApi {
     Map<String, Trend> trends = new TreeMap<>();
     try {
       queries
-          .reporting(paths, resolution.times())
+          .reporting(paths, /* forTable= */ false)
           .forEach(
               (path, reporting) -> {
                 Hold hold = reporting.hold(ticksMax.applyAsLong(reporting), now);
@@ -81,7 +81,7 @@ public final class TrendApi {
       throw withAdvice(e);
     }
     Map<String, Object> series = new TreeMap<>();
-    trends.forEach((path, trend) -> series.put(path, trend.toJson()));
+    trends.forEach((path, trend) -> series.put(path, trend.toJson(precision)));
     return Response.json(HttpResponseStatus.OK, Map.of("series", series));
   }
 
@@ -135,7 +135,7 @@ public final class TrendApi {
       throws StatusException {
     String text = JsonFields.text(field, "hold");
     if (text.equals("auto")) {
-      return reporting -> reporting.ticksMax(precision);
+      return reporting -> reporting.series().sampling().ticksMax(precision);
     }
     if (text.equals("true")) {
       return reporting -> Hold.UNLIMITED;

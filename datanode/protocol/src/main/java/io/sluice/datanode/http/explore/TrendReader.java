@@ -39,6 +39,7 @@ record TrendReader(SeriesQueries queries, Resolution resolution) {
           "min_time", "max_time", "time_duration", "count", "last_value", "min_value", "max_value");
 
   void read(List<Trend> trends) throws StatusException {
+    findEarlierPoints(trends);
     Map<Hold, List<Trend>> numbers =
         trends.stream().filter(one -> !one.hasStates()).collect(groupingBy(one -> one.hold));
     for (Map.Entry<Hold, List<Trend>> group : numbers.entrySet()) {
@@ -52,6 +53,16 @@ record TrendReader(SeriesQueries queries, Resolution resolution) {
       } else {
         refineNumbers(trend);
       }
+    }
+  }
+
+  private void findEarlierPoints(List<Trend> trends) throws StatusException {
+    TimeRange earlier = TimeRange.before(resolution.times().first());
+    for (Trend trend : trends) {
+      queries.latest(
+          List.of(trend.series()),
+          earlier,
+          (columns, block) -> trend.beganEarlier |= block.getPositionCount() > 0);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.sluice.datanode.mqtt.rule;
 
+import io.sluice.common.time.Sampling;
 import java.util.List;
 
 /**
@@ -16,11 +17,20 @@ public record Rule(
     Retained retained,
     boolean fixedAliases,
     Timestamps timestamps,
-    Mapping mapping) {
+    Mapping mapping,
+    Sampling sampling) {
 
   /** Applies to the topics that no rule matches. */
   public static final Rule DEFAULT =
-      new Rule(TopicFilter.parse("#"), 0, false, Retained.DEFAULT, false, Timestamps.AUTO, null);
+      new Rule(
+          TopicFilter.parse("#"),
+          0,
+          false,
+          Retained.DEFAULT,
+          false,
+          Timestamps.AUTO,
+          null,
+          Sampling.undecided(Sampling.SetBy.MQTT));
 
   /** The group and the node, below the prefix. */
   private static final PathTemplate EDGE_NODE =

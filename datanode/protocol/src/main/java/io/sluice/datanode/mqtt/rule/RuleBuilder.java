@@ -2,6 +2,7 @@ package io.sluice.datanode.mqtt.rule;
 
 import io.sluice.common.config.Parameter;
 import io.sluice.common.path.InvisibleCharacters;
+import io.sluice.common.time.Sampling;
 import io.sluice.common.time.TimeBase;
 import io.sluice.datanode.lineprotocol.LinePaths;
 import io.sluice.datanode.lineprotocol.Precision;
@@ -37,6 +38,7 @@ final class RuleBuilder {
   private Rule.Retained retained = Rule.Retained.DEFAULT;
   private boolean fixedAliases;
   private Rule.Timestamps timestamps = Rule.Timestamps.AUTO;
+  private Sampling sampling = Rule.DEFAULT.sampling();
   private boolean mapped;
   private PathTemplate path;
   private boolean noTime;
@@ -69,6 +71,7 @@ final class RuleBuilder {
             timestamps =
                 Rule.Timestamps.valueOf(
                     oneOf(value, "auto", "metric", "message").toUpperCase(Locale.ROOT));
+        case "sampling" -> sampling = sampling(value);
         case "ignore" -> ignored = Parameter.flag().parse(value);
         case "retained" ->
             retained =
@@ -116,7 +119,7 @@ final class RuleBuilder {
         if (!name.startsWith(TYPE_OF)) {
           throw new IllegalArgumentException(
               "there is no such setting. Use path, time_key, time_unit, time_zone, time_not_before,"
-                  + " array_key, value_keys, omit, type, type.NAME, retained, ignore, aliases or timestamps");
+                  + " array_key, value_keys, omit, type, type.NAME, sampling, retained, ignore, aliases or timestamps");
         }
         String node = LinePaths.node(name(JsonKey.parse(name.substring(TYPE_OF.length()))));
         if (types.put(node, type(value)) != null) {
@@ -137,7 +140,14 @@ final class RuleBuilder {
             type,
             Map.copyOf(types));
     return new Rule(
-        filter, line, ignored, retained, fixedAliases, timestamps, mapped ? mapping : null);
+        filter,
+        line,
+        ignored,
+        retained,
+        fixedAliases,
+        timestamps,
+        mapped ? mapping : null,
+        sampling);
   }
 
   private PathTemplate path(String value) {
@@ -147,6 +157,13 @@ final class RuleBuilder {
           "the path of an edge node can use only {2}, the group, and {4}, the node");
     }
     return template;
+  }
+
+  private static Sampling sampling(String value) {
+    Sampling parsed =
+        Sampling.parse(value, Sampling.SetBy.RULE)
+            .orElseThrow(() -> new IllegalArgumentException("write " + Sampling.CHOICES));
+    return parsed.isDecided() ? parsed : Rule.DEFAULT.sampling();
   }
 
   private static String oneOf(String value, String... words) {

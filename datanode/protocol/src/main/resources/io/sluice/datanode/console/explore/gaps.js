@@ -35,7 +35,7 @@ const QUALITIES = {
 };
 
 /** @param {number} ms */
-function lengthText(ms) {
+export function lengthText(ms) {
   return ms < 1000 ? formatElapsed(ms) : formatDuration(ms / 1000);
 }
 
@@ -151,7 +151,7 @@ async function edgeOutage(path, gap, signal) {
       (parseUtc(Began) ?? 0) < gap.to && (parseUtc(Ended) ?? Infinity) > gap.from,
   );
   if (!outage) {
-    return 'The source has recorded no cause, so it or its edge has probably stopped. Only if it sends nothing but changes, choose "Hold until next value".';
+    return 'The source has recorded no cause, so it or its edge has probably stopped. Only if it sends nothing but changes, choose "Hold until next value", or run ALTER TIMESERIES with SET SAMPLING ON CHANGE.';
   }
   const period = outage.Ended
     ? `from ${formatUtc(outage.Began)} to ${formatUtc(outage.Ended)}`

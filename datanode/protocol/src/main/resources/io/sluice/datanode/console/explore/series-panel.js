@@ -6,7 +6,7 @@ import { button, iconButton } from "../ui/controls.js";
 import { h, render } from "../ui/dom.js";
 import { formatAge, formatElapsed, formatTimestamp, plural } from "../ui/format.js";
 import { errorNotice, notice } from "../ui/states.js";
-import { showGaps } from "./gaps.js";
+import { lengthText, showGaps } from "./gaps.js";
 import { naming, toLines, valueText } from "./lines.js";
 import { showPoints } from "./point-list.js";
 import { ageIfOld } from "./selection.js";
@@ -142,7 +142,10 @@ export class SeriesPanel {
       swatch(series.color),
       h(
         "span",
-        { class: "truncate grow", title: `${series.path}\n${series.description}` },
+        {
+          class: "truncate grow",
+          title: `${series.path}\n${samplingText(trend)}\n${series.description}`,
+        },
         line.label,
       ),
       trend.gaps.length > 0 && h("span", { class: "toned warn" }, plural(trend.gaps.length, "gap")),
@@ -161,6 +164,7 @@ export class SeriesPanel {
     const counted = lines.flatMap(({ trend }) => trend.points ?? []);
     const [only] = lines.length === 1 ? lines : [];
     const facts = [
+      only && samplingText(only.trend),
       earlier && `Pale: ${earlier}`,
       lines.some(({ assumedFrom, trend }) => assumedFrom < (trend.spans.at(-1)?.to ?? -Infinity)) &&
         "Dashed: no newer value",
@@ -180,6 +184,13 @@ export class SeriesPanel {
       h("span", {}, facts.filter(Boolean).join(" · ")),
     ];
   }
+}
+
+/** @param {import("./trends.js").Trend} trend */
+function samplingText({ onChange, intervalMs, samplingSetBy }) {
+  const rate = intervalMs > 0 ? `every ${lengthText(intervalMs)}` : "without an interval";
+  const setBy = samplingSetBy === "automatic" ? samplingSetBy : `set by ${samplingSetBy}`;
+  return `${onChange ? "Sent on change" : `Sampled ${rate}`} (${setBy})`;
 }
 
 /** @param {Series[]} all */

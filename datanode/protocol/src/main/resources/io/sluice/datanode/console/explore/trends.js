@@ -30,7 +30,9 @@ import { tickMs } from "../sql/timestamps.js";
 /**
  * @typedef {object} Trend
  * @property {string} type
- * @property {number} intervalMs the usual time between two readings, or 0 if values are sent on change
+ * @property {number} intervalMs the usual time between two readings, or 0 if there is none
+ * @property {boolean} onChange whether values are sent on change, and not sampled
+ * @property {string} samplingSetBy who has said so
  * @property {boolean} collected whether a collector says how far the series is known
  * @property {number | null} points null for states
  * @property {string | null} refusal why the line is missing

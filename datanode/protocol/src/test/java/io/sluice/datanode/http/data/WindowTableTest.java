@@ -231,6 +231,7 @@ class WindowTableTest extends LinkFixture {
   @Test
   void automaticHoldingKeepsASetpointAndLeavesTheGapOfASensorEmpty() throws Exception {
     insert("a", "INT32", "1", "5", "6");
+    run("ALTER TIMESERIES root.a.d.s SET SAMPLING ON CHANGE");
     for (int minute = 0; minute < 60; minute++) {
       String time = "2026-03-02T08:%02d:30".formatted(minute);
       run(
@@ -255,6 +256,7 @@ class WindowTableTest extends LinkFixture {
     options = new HttpOptions("127.0.0.1", 0, 100, 1 << 20, 1 << 20, 4 << 20, 60_000, 60_000);
     for (int site = 0; site < 20; site++) {
       insert("s" + site, "INT32", "1", "5", "6");
+      run("ALTER TIMESERIES root.s" + site + ".d.s SET SAMPLING ON CHANGE");
       run(
           IntStream.range(0, 30)
               .mapToObj(time -> "(" + time + ", 1)")
@@ -265,5 +267,55 @@ class WindowTableTest extends LinkFixture {
             rows(
                 "windows.csv?series=root.**&hold=auto&layout=wide&from=2026-03-01&to=2026-03-02&every=1m"))
         .hasSize(1_440);
+  }
+
+  @Test
+  void theDefaultFollowsTheStoredSampling() throws Exception {
+    insert("a", "INT32", "1", "5", "6");
+    String link = "windows.csv?series=root.a.d.s" + MORNING;
+    assertThat(columns(link, "avg")).containsExactly("4.0", "");
+
+    run("ALTER TIMESERIES root.*.d.* SET SAMPLING ON CHANGE");
+    assertThat(columns(link + "&functions=avg,coverage", "avg", "coverage"))
+        .containsExactly("4.5|1.0", "6.0|1.0");
+    assertThat(columns(link + "&hold=false", "avg")).containsExactly("4.0", "");
+    assertThat(columns(link + "&functions=sum,count", "sum", "count"))
+        .containsExactly("12.0|3", "|0");
+    assertThat(refusal(400, link + "&functions=avg,sum")).contains("root.a.d.s", "hold=false");
+
+    run("ALTER TIMESERIES root.a.d.s SET SAMPLING AUTO");
+    assertThat(columns(link, "avg")).containsExactly("4.0", "");
+  }
+
+  @Test
+  void aSeriesWithGapSeriesIsHeldByDefault() throws Exception {
+    insert("a", "INT32", "1", "5", "6");
+    run(
+        "INSERT INTO root.a.d(time, s@quality) VALUES (1, 192)",
+        "INSERT INTO root.a(time, @online) VALUES (1, true)");
+    assertThat(columns("windows.csv?series=root.a.d.s" + MORNING, "avg"))
+        .containsExactly("4.5", "6.0");
+  }
+
+  @Test
+  void aClockThatIsAheadGivesAWindowTheSameValueInEveryRange() throws Exception {
+    run(
+        "INSERT INTO root.a.d(time, s) VALUES (2026-03-02T10:00:00, 7), (2026-03-02T15:00:00, 9)",
+        "ALTER TIMESERIES root.a.d.s SET SAMPLING ON CHANGE");
+    String link = "windows.csv?series=root.a.d.s&every=1h&from=2026-03-02T12:00&to=2026-03-02T";
+    assertThat(columns(link + "13:00", "avg")).containsExactly("7.0");
+    assertThat(columns(link + "16:00", "avg")).startsWith("7.0");
+  }
+
+  @Test
+  void moreThanAThousandSeriesCanBeHeld() throws Exception {
+    List<String> names = IntStream.range(0, 1_100).mapToObj(i -> "s" + i).toList();
+    run(
+        "INSERT INTO root.a.d(time, %s) VALUES (1%s)"
+            .formatted(String.join(",", names), ",7".repeat(names.size())),
+        "ALTER TIMESERIES root.a.** SET SAMPLING ON CHANGE");
+    assertThat(columns("windows.csv?series=root.a.**" + MORNING, "avg"))
+        .hasSize(2 * names.size())
+        .containsOnly("7.0");
   }
 }

@@ -118,7 +118,7 @@ class TrendApiTest extends ExploreFixture {
   }
 
   @Test
-  void aRegularSwitchIsSentOnChange() throws Exception {
+  void aRegularSwitchHasNoInterval() throws Exception {
     insert("s", LongStream.range(0, 30).boxed().collect(toMap(i -> i * MINUTE, i -> i % 2 == 1)));
 
     assertThat(spans(50 * MINUTE, 60 * MINUTE, "auto"))
@@ -210,5 +210,41 @@ class TrendApiTest extends ExploreFixture {
     assertThat(call("trends", 400, request(1, 0, "auto")).toString()).contains("field to");
     assertThat(call("trends", 400, request(0, 1L << 60, "auto")).toString()).contains("53 bits");
     assertThat(call("trends", 400, request(0, 1, "0s")).toString()).contains("such as 10m");
+  }
+
+  @Test
+  void aJitteredSensorHasOneIntervalAndItsOutageInEveryRange() throws Exception {
+    var random = new Random(1);
+    Map<Long, Double> points = new TreeMap<>();
+    for (long time = 10_000; time < 120 * MINUTE; time += 10_000) {
+      if (time / MINUTE / 30 != 1) {
+        points.put(time + random.nextInt(-2_200, 2_201), random.nextDouble());
+      }
+    }
+    insert("s", points);
+    String interval = trend(0, MINUTE, "auto").get("interval").asText();
+    assertThat(Long.parseLong(interval)).isBetween(9_000L, 11_000L);
+    for (long from = 31; from < 200; from += 20) {
+      assertThat(trend(from * MINUTE, 300 * MINUTE, "auto").get("interval").asText())
+          .isEqualTo(interval);
+    }
+    assertThat(spans(31 * MINUTE, 59 * MINUTE, "auto")).isEmpty();
+  }
+
+  @Test
+  void aDecisionStaysUntilAUserChangesIt() throws Exception {
+    insert("s", regular(0, MINUTE, 30, 1));
+    assertThat(trend(0, 1, "auto").get("interval").asText()).isEqualTo("60000");
+    insert("s", regular(60 * MINUTE, 5 * MINUTE, 70, 1));
+    run("DELETE FROM " + PATH + " WHERE time < 1970-01-01T01:00:00Z");
+    assertThat(trend(0, 1, "auto").get("interval").asText()).isEqualTo("60000");
+
+    run("ALTER TIMESERIES " + PATH + " SET SAMPLING AUTO");
+    assertThat(trend(0, 1, "auto").get("interval").asText()).isEqualTo("300000");
+    run("ALTER TIMESERIES " + PATH + " SET SAMPLING ON CHANGE");
+    JsonNode trend = trend(1_000 * MINUTE, 2_000 * MINUTE, "auto");
+    assertThat(trend.get("spans")).hasSize(1);
+    assertThat(trend.get("onChange").asBoolean()).isTrue();
+    assertThat(trend.get("samplingSetBy").asText()).isEqualTo("user");
   }
 }

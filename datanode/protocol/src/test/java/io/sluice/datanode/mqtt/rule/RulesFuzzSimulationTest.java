@@ -123,7 +123,8 @@ class RulesFuzzSimulationTest {
               retained,
               false,
               Rule.Timestamps.AUTO,
-              mapped ? mapping : null));
+              mapped ? mapping : null,
+              Rule.DEFAULT.sampling()));
     }
     return random.oneOf("", "\ufeff") + String.join(random.oneOf("\n", "\r\n"), lines);
   }

@@ -1,7 +1,11 @@
 package io.sluice.datanode.query.held;
 
+import io.sluice.common.time.Sampling;
+import io.sluice.common.time.TimePrecision;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -11,10 +15,10 @@ public final class IntervalSample {
   public static final int POINTS_MAX = 64;
 
   /** Fewer points can be regular by chance, as when a setpoint is changed in steps. */
-  private static final int POINTS_MIN = 20;
+  public static final int POINTS_MIN = 20;
 
   /** The share by which a regular interval can differ from the usual one. */
-  private static final double JITTER = 0.2;
+  private static final double JITTER = 0.5;
 
   private static final MathContext TWO_DIGITS = new MathContext(2);
 
@@ -48,29 +52,39 @@ public final class IntervalSample {
   }
 
   /**
-   * Returns the longest usual interval of some samples of one series, rounded to two digits. It is
-   * {@link Reporting#ON_CHANGE} unless all samples that are large enough are regular.
+   * Decides the sampling from the first and the last points of a series, which must be {@linkplain
+   * #isLargeEnough enough}. If their rates differ, the longer interval applies.
+   *
+   * <p>Only an MQTT series can turn out to be sent on change. It is if it is irregular, or if it
+   * pauses without ever repeating a value.
    */
-  public static long usualInterval(List<IntervalSample> samples) {
-    long[] usual =
-        samples.stream()
-            .filter(IntervalSample::isLargeEnough)
-            .mapToLong(IntervalSample::usualInterval)
-            .sorted()
-            .toArray();
-    return usual.length == 0 || usual[0] == Reporting.ON_CHANGE
-        ? Reporting.ON_CHANGE
-        : new BigDecimal(usual[usual.length - 1], TWO_DIGITS).longValue();
+  public static Sampling decide(
+      IntervalSample first, IntervalSample last, Sampling.SetBy setBy, TimePrecision precision) {
+    boolean regular = first.isRegular() && last.isRegular();
+    if (setBy == Sampling.SetBy.MQTT && (!regular || (first.rests() && last.rests()))) {
+      return Sampling.onChange(setBy);
+    }
+    long ticks = new BigDecimal(Math.max(first.median(), last.median()), TWO_DIGITS).longValue();
+    return Sampling.sampled(
+        regular ? Duration.between(Instant.EPOCH, precision.instant(ticks)) : Duration.ZERO, setBy);
   }
 
-  private long usualInterval() {
-    long median = intervals.stream().sorted().toList().get(intervals.size() / 2);
+  private long median() {
+    return intervals.stream().sorted().toList().get(intervals.size() / 2);
+  }
+
+  private boolean isRegular() {
+    long median = median();
     long regular =
         intervals.stream()
-            .filter(one -> (double) Math.abs(one - median) <= JITTER * (double) median)
+            .filter(one -> (double) Math.abs(one - median) < JITTER * (double) median)
             .count();
-    return 3 * regular >= 2L * intervals.size() && (repeats || !discrete)
-        ? median
-        : Reporting.ON_CHANGE;
+    return 4 * regular >= 3L * intervals.size() && (repeats || !discrete);
+  }
+
+  /** Returns whether the source has skipped several readings, and has repeated no value. */
+  private boolean rests() {
+    long median = median();
+    return !repeats && intervals.stream().anyMatch(one -> one / 3 >= median);
   }
 }

@@ -32,7 +32,7 @@ record HeldStates(ClusterRegions regions, GapSeries gaps, Hold hold) {
       List<SelectedSeries.Found> online = input.gaps().online();
       var state =
           new HeldValue(
-              Math.min(hold.now(), gaps.horizonOf(input.gaps())), hold.ticksMax(), online.size());
+              Math.min(hold.now(), gaps.horizonOf(input.gaps())), ticksMax(input), online.size());
       PointLookup.Row value = values.get(input.series().key());
       if (value != null) {
         state.takeValue(value.time(), value.value(), 0);
@@ -47,6 +47,11 @@ record HeldStates(ClusterRegions regions, GapSeries gaps, Hold hold) {
       states.add(state);
     }
     return states;
+  }
+
+  /** Returns how long a value of an input lasts at most. */
+  long ticksMax(Input input) {
+    return hold.ticksMax(input.series().series().sampling(), regions.precision());
   }
 
   private Map<SeriesKey, PointLookup.Row> latest(Stream<SelectedSeries.Found> series, long time)

@@ -111,7 +111,11 @@ final class HeldSummaries {
   void compute() throws StatusException {
     Map<List<Object>, List<Series>> groups = new LinkedHashMap<>();
     for (Series one : all) {
-      List<Object> key = List.of(Math.min(times.last(), one.state.horizon()), one.term.columns());
+      List<Object> key =
+          List.of(
+              Math.min(times.last(), one.state.horizon()),
+              one.term.columns(),
+              scans.heldStates().ticksMax(one.input));
       groups.computeIfAbsent(key, first -> new ArrayList<>()).add(one);
     }
     for (List<Series> group : groups.values()) {
@@ -137,7 +141,7 @@ final class HeldSummaries {
       plan.place(one.input.series());
       gaps.add(one.input.gaps(), one.state);
     }
-    var rule = new StepRule((double) scans.heldStates().hold().ticksMax(), 0, 0);
+    var rule = new StepRule((double) scans.heldStates().ticksMax(group.get(0).input), 0, 0);
     try (RowBlocks rows =
         scans
             .profile()

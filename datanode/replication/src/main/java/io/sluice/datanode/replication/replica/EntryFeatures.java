@@ -37,6 +37,8 @@ public final class EntryFeatures {
           Map.entry(LogEntry.SetDelivery.class, Feature.IOTDB_RECEIVERS),
           Map.entry(LogEntry.ExpirePoints.class, Feature.DURABLE_FILE_ORDERS),
           Map.entry(LogEntry.RemoveDeleted.class, Feature.REMOVAL_OF_DELETED_POINTS),
+          Map.entry(LogEntry.SetSampling.class, Feature.SAMPLING),
+          Map.entry(LogEntry.ResendSampling.class, Feature.SAMPLING),
           Map.entry(LogEntry.SetDataType.class, Feature.TYPE_CHANGES),
           Map.entry(LogEntry.Received.class, Feature.RECEIVER_EDITS),
           Map.entry(LogEntry.TrackSource.class, Feature.RECEIVER_EDITS),
@@ -85,6 +87,9 @@ public final class EntryFeatures {
     if ((entry instanceof LogEntry.LoadProperties load && load.isRestored())
         || (entry instanceof LogEntry.LoadFile file && file.isCopy())) {
       return Optional.of(Feature.RESTORED_SERIES);
+    }
+    if (entry instanceof LogEntry.LoadProperties load && !load.samplings().isEmpty()) {
+      return Optional.of(Feature.SAMPLING);
     }
     if (entry instanceof LogEntry.LoadDeletion load && load.late()) {
       return Optional.of(Feature.DELIVERY_RECORDS);

@@ -1,0 +1,131 @@
+package io.sluice.datanode.query.plan;
+
+import io.sluice.common.feature.Feature;
+import io.sluice.common.memory.Reservation;
+import io.sluice.common.status.StatusException;
+import io.sluice.common.time.Sampling;
+import io.sluice.common.time.TimeRange;
+import io.sluice.datanode.query.expression.Order;
+import io.sluice.datanode.query.held.IntervalSample;
+import io.sluice.datanode.routing.ClusterRegions;
+import io.sluice.datanode.routing.RegionAccess;
+import io.sluice.datanode.routing.SamplingWrites;
+import io.sluice.storage.point.SamplingUpdate;
+import io.sluice.storage.point.SeriesInfo;
+import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.read.RowBlocks;
+import io.sluice.storage.read.series.Panes;
+import io.sluice.storage.read.series.Statistic;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.apache.tsfile.read.common.block.TsBlock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides the sampling of series for which nobody has set one, and stores it (ADR 128). A decision
+ * depends only on the gap series and on the first and last points of a series. Thread-safe.
+ *
+ * @param regions without the restrictions of a user
+ */
+public record SamplingDecider(ClusterRegions regions) {
+  private static final Logger LOG = LoggerFactory.getLogger(SamplingDecider.class);
+
+  /** Returns the series in the same order, each with the sampling that now applies to it. */
+  public List<SeriesInfo> decide(List<SelectedSeries.Found> series) throws StatusException {
+    List<SelectedSeries.Found> undecided =
+        series.stream().filter(one -> !one.series().sampling().isDecided()).toList();
+    return decide(series, new GapSeries(regions, undecided), one -> true);
+  }
+
+  /** Like {@link #decide(List)}, but reads the points only of the {@code examined} series. */
+  List<SeriesInfo> decide(
+      List<SelectedSeries.Found> series, GapSeries gaps, Predicate<SelectedSeries.Found> examined)
+      throws StatusException {
+    List<SelectedSeries.Found> undecided =
+        series.stream().filter(one -> !one.series().sampling().isDecided()).toList();
+    Map<SeriesKey, Sampling> decided = new LinkedHashMap<>();
+    List<SelectedSeries.Found> unexplained = new ArrayList<>();
+    for (SelectedSeries.Found one : undecided) {
+      if (recordsGaps(gaps.of(one))) {
+        decided.put(one.key(), Sampling.onChange(one.series().sampling().setBy()));
+      } else if (examined.test(one)) {
+        RegionAccess region = regions.regionOf(one.key().device());
+        unexplained.add(new SelectedSeries.Found(one.series(), one.database(), region));
+      }
+    }
+    for (SelectedSeries.Found one : Reservation.scoped(() -> withEnoughPoints(unexplained))) {
+      Reservation.scoped(() -> fromPoints(one)).ifPresent(found -> decided.put(one.key(), found));
+    }
+    store(
+        decided.entrySet().stream()
+            .map(one -> SamplingUpdate.of(one.getKey(), one.getValue()))
+            .toList());
+    return series.stream()
+        .map(SelectedSeries.Found::series)
+        .map(one -> one.with(decided.getOrDefault(one.key(), one.storedSampling())))
+        .toList();
+  }
+
+  /** Only sources that send changes record their gaps in this way. */
+  private static boolean recordsGaps(GapSeries.Of gaps) {
+    return gaps.sequence().isPresent() || (gaps.quality().isPresent() && !gaps.online().isEmpty());
+  }
+
+  /** Counting uses rollups, whereas a sample of a rare series would open all its files. */
+  private List<SelectedSeries.Found> withEnoughPoints(List<SelectedSeries.Found> series)
+      throws StatusException {
+    if (series.isEmpty()) {
+      return series;
+    }
+    var plan = new ScanPlan(regions);
+    series.forEach(plan::place);
+    try (RowBlocks rows = plan.summarize(TimeRange.ALL, Panes.ONE, List.of(Statistic.COUNT))) {
+      TsBlock block = rows.next();
+      return series.stream()
+          .filter(one -> block != null && !block.getColumn(plan.place(one)).isNull(0))
+          .filter(one -> block.getColumn(plan.place(one)).getLong(0) >= IntervalSample.POINTS_MIN)
+          .toList();
+    }
+  }
+
+  private Optional<Sampling> fromPoints(SelectedSeries.Found series) throws StatusException {
+    IntervalSample first = sample(series, /* backwards= */ false);
+    IntervalSample last = sample(series, /* backwards= */ true);
+    Sampling.SetBy setBy = series.series().sampling().setBy();
+    // A deletion can have removed the points meanwhile.
+    return first.isLargeEnough() && last.isLargeEnough()
+        ? Optional.of(IntervalSample.decide(first, last, setBy, regions.precision()))
+        : Optional.empty();
+  }
+
+  private IntervalSample sample(SelectedSeries.Found series, boolean backwards)
+      throws StatusException {
+    var sample = new IntervalSample(!Order.numeric(series.type()));
+    var plan = new ScanPlan(regions);
+    plan.place(series);
+    try (RowBlocks rows = plan.open(TimeRange.ALL, backwards, IntervalSample.POINTS_MAX)) {
+      for (TsBlock block = rows.next(); block != null; block = rows.next()) {
+        for (int row = 0; row < block.getPositionCount(); row++) {
+          sample.add(block.getTimeByIndex(row), block.getColumn(0).getObject(row));
+        }
+      }
+    }
+    return sample;
+  }
+
+  /** A query must also work while the cluster cannot store a decision, as during an upgrade. */
+  private void store(List<SamplingUpdate> updates) {
+    try {
+      if (!updates.isEmpty() && regions.features().supports(Feature.SAMPLING)) {
+        SamplingWrites.store(regions, updates);
+      }
+    } catch (StatusException e) {
+      LOG.debug("The sampling of {} series is decided again later", updates.size(), e);
+    }
+  }
+}
