@@ -9,6 +9,7 @@ import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.query.Queries;
 import io.sluice.datanode.query.into.IntoQueries;
 import io.sluice.datanode.query.plan.ColumnOrder;
+import io.sluice.datanode.query.plan.SamplingDecider;
 import io.sluice.datanode.query.user.UserFunctions;
 import io.sluice.datanode.range.RangeDeletion;
 import io.sluice.datanode.rights.Account;
@@ -126,7 +127,8 @@ public final class UserViews {
             shared.types(),
             shared.definitions(),
             shared.known(),
-            new RangeDeletion(regions, WallClock.SYSTEM)),
+            new RangeDeletion(regions, WallClock.SYSTEM),
+            new SamplingDecider(timed(regions))),
         templates,
         new DatabaseStatements(seen, configNode, shared.types()),
         new TtlStatements(seen, configNode));

@@ -115,7 +115,11 @@ final class HeldSummaries {
   void compute() throws StatusException {
     Map<List<Object>, List<Series>> groups = new LinkedHashMap<>();
     for (Series one : all) {
-      List<Object> key = List.of(Math.min(times.last(), one.state.horizon()), one.statistics());
+      List<Object> key =
+          List.of(
+              Math.min(times.last(), one.state.horizon()),
+              one.statistics(),
+              scans.heldStates().ticksMax(one.input));
       groups.computeIfAbsent(key, first -> new ArrayList<>()).add(one);
     }
     for (List<Series> group : groups.values()) {
@@ -140,7 +144,7 @@ final class HeldSummaries {
       plan.place(one.input.series());
       gaps.add(one.input.gaps(), one.state);
     }
-    var rule = new StepRule((double) scans.heldStates().hold().ticksMax(), 0, 0);
+    var rule = new StepRule((double) scans.heldStates().ticksMax(group.get(0).input), 0, 0);
     try (RowBlocks rows =
         scans
             .profile()
