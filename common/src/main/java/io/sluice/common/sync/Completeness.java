@@ -18,7 +18,7 @@ public record Completeness(
   /** The limits of all regions share this size. */
   private static final int LIMIT_BYTES_MAX = 200_000;
 
-  private static final int SELECTION_CHARS_MAX = 50_000;
+  private static final int SELECTION_CHARS_MAX = 200_000;
 
   public Completeness {
     selection = List.copyOf(selection);

@@ -164,7 +164,7 @@ public final class HorizonScan {
   }
 
   private static Predicate<String> matcher(List<PathPattern> patterns) {
-    return new PipeSelection(patterns, TimeRange.ALL).series()::matches;
+    return new PipeSelection(patterns, TimeRange.ALL).withGaps().series()::matches;
   }
 
   private OptionalLong latest(

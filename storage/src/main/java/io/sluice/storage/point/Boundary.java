@@ -37,7 +37,8 @@ public record Boundary(
    *     it
    */
   public static boolean holdsValues(SeriesInfo series, boolean hasGapSeries) {
-    return hasGapSeries && !Quality.isReserved(series.spec().measurement());
+    return (hasGapSeries || series.sampling().isOnChange())
+        && !Quality.isReserved(series.spec().measurement());
   }
 
   /** Returns whether an earlier value holds until the time. */

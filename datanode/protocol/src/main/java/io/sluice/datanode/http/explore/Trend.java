@@ -111,6 +111,7 @@ final class Trend {
     json.put("onChange", sampling.isOnChange());
     json.put("samplingSetBy", sampling.setByText());
     json.put("collected", reporting.collected());
+    json.put("horizon", Long.toString(reporting.horizon()));
     json.put("beganEarlier", beganEarlier);
     json.put("points", hasStates() ? null : points);
     json.put("refusal", refusal);

@@ -105,11 +105,10 @@ async function explain({ series: { path }, trend }, gap, hold, signal) {
     return found.flatMap((last) => [...(last?.points.values() ?? [])]);
   };
   const start = Math.floor(gap.from);
-  const [[value], [mark], online, [sequence]] = await Promise.all([
+  const [[value], [mark], online] = await Promise.all([
     latest([path], start),
     latest([quality], start),
     latest(above("@online"), start),
-    latest(trend.collected ? above("@sequence") : []),
   ]);
   const at = (/** @type {{time: string}} */ { time }) => formatSecond(Math.floor(toMs(time)));
   if (!value) {
@@ -127,8 +126,8 @@ async function explain({ series: { path }, trend }, gap, hold, signal) {
       ? `The source reported that the value is stale, or that values were lost, at ${at(mark)}.`
       : `The source reported bad quality (${mark.value}) at ${at(mark)}.`;
   }
-  if (sequence && toMs(sequence.time) <= gap.from) {
-    return `The collector's data is complete only until ${at(sequence)}. If its edge is offline or behind, the rest arrives later.`;
+  if (trend.horizonMs <= gap.from) {
+    return "The points after this time are not complete yet. If the collector or its edge is offline or behind, the rest arrives later.";
   }
   if (hold === "auto" && trend.intervalMs > 0) {
     return `The last reading before it is from ${at(value)}, although the series usually has one every ${lengthText(trend.intervalMs)}. ${await edgeOutage(path, gap, signal)}`;

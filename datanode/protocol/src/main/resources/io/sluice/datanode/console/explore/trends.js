@@ -34,14 +34,15 @@ import { tickMs } from "../sql/timestamps.js";
  * @property {boolean} onChange whether values are sent on change, and not sampled
  * @property {string} samplingSetBy who has said so
  * @property {boolean} collected whether a collector says how far the series is known
+ * @property {number} horizonMs the position up to which the series has been collected and delivered
  * @property {number | null} points null for states
  * @property {string | null} refusal why the line is missing
  * @property {Span[]} spans
  * @property {Gap[]} gaps
  */
 
-/** The newest values are always under way, which is no gap. */
-const USUAL_DELAY_MS = 30_000;
+/** The newest values are under way, or wait for the next heartbeat, which is no gap. */
+const USUAL_DELAY_MS = 45_000;
 
 /** Positions are rounded to about 250 ns. */
 const ROUNDING_MS = 0.001;
@@ -75,7 +76,9 @@ export async function loadTrends(paths, { interval, shiftMs, windows, hold, now 
       const gaps = trend.refusal
         ? []
         : findGaps(spans, { ...interval, from: start }, now + shiftMs);
-      return [path, { ...trend, intervalMs: Number(trend.interval) * tickMs(), spans, gaps }];
+      const intervalMs = Number(trend.interval) * tickMs();
+      const horizonMs = Number(trend.horizon) * tickMs() + shiftMs;
+      return [path, { ...trend, intervalMs, horizonMs, spans, gaps }];
     }),
   );
 }
