@@ -13,10 +13,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("pipes")
 class CompletenessReportsTest {
   private static final long NOW = 1_800_000_000_000L;
 

@@ -12,10 +12,12 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Held values have the same answers at both ends of a selection, a start time and a fetch. */
+@Tag("pipes")
 class HeldSelectionsIT {
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 

@@ -48,7 +48,8 @@ class HeldValuesIT {
       check(history, 6, atEdge);
       List<String> points = atEdge.points("SELECT ** FROM root");
       Patience.await().until(() -> atCloud.points("SELECT ** FROM root").equals(points));
-      check(history, 7, atCloud);
+      // The next heartbeat says that these points are all there is.
+      Patience.await().untilAsserted(() -> check(history, 7, atCloud));
       checkUserWhoCannotReadGaps(atCloud, cloud.dataNodes().get(1));
     }
   }

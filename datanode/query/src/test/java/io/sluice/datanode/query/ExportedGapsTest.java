@@ -10,14 +10,12 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A copy of the rows of an export has the held values of its source. */
-@Tag("queries")
 class ExportedGapsTest {
   private final QueriedCluster source = new QueriedCluster();
 

@@ -31,6 +31,9 @@ final class FeedCompleteness {
   /** Null until a session has logged the history that it will send. */
   private volatile Announced announced;
 
+  /** How far the receiver was complete at the previous report. */
+  private volatile long reportedTo = -1;
+
   /** The region's state when a session last reported. */
   private record Announced(Object session, UUID receiver, long historyStep, long lastDataIndex) {}
 
@@ -57,6 +60,7 @@ final class FeedCompleteness {
       return Optional.empty();
     }
     announced = new Announced(session, receiver, historyStep, region.lastDataIndex());
+    reportedTo = -1;
     long clockMs = terms.epochMs();
     return of(state, checkpoint)
         .map(one -> new Completeness(clockMs, pipe.scope().selection().patterns(), List.of(one)))
@@ -77,6 +81,9 @@ final class FeedCompleteness {
           lag.writtenAfter(completeTo, region.backlog(pipe.number(), state.position(), 0));
       lagMs = Math.max(0, clock.nowMs() - writtenMs);
     }
+    // A growing lag says nothing new, and would cost a frame with every heartbeat.
+    boolean stalled = lagMs > 0 && completeTo == reportedTo;
+    reportedTo = completeTo;
     return region.completeness(
         new FeedPosition(
             pipe.number(),
@@ -85,7 +92,7 @@ final class FeedCompleteness {
             state.position(),
             checkpoint,
             // Without a session, the receiver may have been restored.
-            state.connected()
+            state.connected() && !stalled
                 ? lagMs + RegionCompleteness.LAG_MS_MIN
                 : RegionCompleteness.UNKNOWN_LAG,
             !state.connected()

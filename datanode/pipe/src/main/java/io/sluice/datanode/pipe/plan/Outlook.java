@@ -86,8 +86,8 @@ final class Outlook {
   }
 
   /**
-   * Removes the quarantined series that the selection has added by itself. The pipe's user may lack
-   * the privilege to change them, which must not stop the pipe.
+   * Removes the quarantined series that the selection has added automatically. The pipe's user may
+   * lack the privilege to change them, which must not stop the pipe.
    */
   PointFilter withoutRejectedGapSeries(PointFilter filter) {
     PipeSelection selection = wanted.scope().selection();
