@@ -53,7 +53,8 @@ abstract class ExploreCases extends ConsoleSteps {
     screenshot("explore-spike");
 
     browser.drag(".u-over", 200);
-    eventually(() -> assertThat(browser.text(".series-panel footer")).matches("\\d,\\d{3} poi.*"));
+    eventually(
+        () -> assertThat(browser.text(".series-panel footer")).matches(".* · \\d,\\d{3} poi.*"));
     assertThat(browser.url()).containsPattern("range=\\d+_\\d+");
 
     browser.back();

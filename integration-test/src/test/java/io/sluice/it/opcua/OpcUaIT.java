@@ -35,7 +35,7 @@ class OpcUaIT extends PlantSteps {
 
     // The server sends some messages into the void, and queues the rest.
     cable.unplug();
-    plc.command("set", "Recipe", "String", "base", "UncertainLastUsableValue");
+    plc.command("set", "Recipe", "String", "base", "UncertainSensorNotAccurate");
     count(6);
     edge.kill9();
     cable.plugIn();

@@ -6,6 +6,7 @@ import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.sync.Route;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.value.Quality;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.read.PartsView;
@@ -103,11 +104,10 @@ public final class HorizonScan {
           latest(series, spec, route -> route.broughtBy(sender.cluster()), TimeRange.ALL);
       if (time.isPresent()) {
         long horizon = fromMs(sender.completeUntilMs(series.path()));
-        delivered.add(
-            new Delivered(
-                sender,
-                time.getAsLong(),
-                selects(sender, series) ? horizon : Math.min(horizon, time.getAsLong())));
+        if (!selects(sender, series)) {
+          horizon = Math.min(horizon, Math.max(time.getAsLong(), lastQuality(series, sender)));
+        }
+        delivered.add(new Delivered(sender, time.getAsLong(), horizon));
       }
     }
     Optional<Delivered> newest =
@@ -152,6 +152,16 @@ public final class HorizonScan {
     return ms == null
         ? SeriesHorizon.UNLIMITED
         : new SeriesHorizon(fromMs(ms), Map.of(), TimeRange.NONE);
+  }
+
+  /** A fetched range ends with a mark in the qualities, up to which its last value holds. */
+  private long lastQuality(SeriesKey series, SourceHorizon sender) throws StatusException {
+    var qualities = new SeriesKey(series.device(), Quality.measurementOf(series.measurement()));
+    SeriesSpec spec = image.schema().get(series.device()).spec(qualities.measurement());
+    return spec == null
+        ? Long.MIN_VALUE
+        : latest(qualities, spec, route -> route.broughtBy(sender.cluster()), TimeRange.ALL)
+            .orElse(Long.MIN_VALUE);
   }
 
   private boolean selects(SourceHorizon sender, SeriesKey series) {

@@ -28,6 +28,9 @@ import { siteOf } from "./sites.js";
 
 const LISTED_MAX = 20;
 
+const NO_CAUSE =
+  'The source has recorded no cause, so it or its edge has probably stopped. Only if it sends nothing but changes, choose "Hold until next value", or run ALTER TIMESERIES with SET SAMPLING ON CHANGE.';
+
 const [GOOD, STALE] = ["192", "500"];
 
 /** @param {number} ms */
@@ -127,10 +130,11 @@ async function explain({ series: { path }, trend }, gap, hold, signal) {
       : `The source reported bad quality (${mark.value}) at ${at(mark)}.`;
   }
   if (trend.horizonMs <= gap.from) {
-    return "The points after this time are not complete yet. If the collector or its edge is offline or behind, the rest arrives later.";
+    const remedy = "If the collector or its edge is offline or behind, the rest arrives later.";
+    return `The points after this time are not complete yet. ${(await edgeOutage(path, gap, signal)) ?? remedy}`;
   }
   if (hold === "auto" && trend.intervalMs > 0) {
-    return `The last reading before it is from ${at(value)}, although the series usually has one every ${lengthText(trend.intervalMs)}. ${await edgeOutage(path, gap, signal)}`;
+    return `The last reading before it is from ${at(value)}, although the series usually has one every ${lengthText(trend.intervalMs)}. ${(await edgeOutage(path, gap, signal)) ?? NO_CAUSE}`;
   }
   return hold === "auto" || hold === "true"
     ? "The source has recorded this gap in a series that you may not read."
@@ -162,7 +166,7 @@ async function edgeOutage(path, gap, signal) {
       (parseUtc(Began) ?? 0) < gap.to && (parseUtc(Ended) ?? Infinity) > gap.from,
   );
   if (!outage) {
-    return 'The source has recorded no cause, so it or its edge has probably stopped. Only if it sends nothing but changes, choose "Hold until next value", or run ALTER TIMESERIES with SET SAMPLING ON CHANGE.';
+    return null;
   }
   const period = outage.Ended
     ? `from ${formatUtc(outage.Began)} to ${formatUtc(outage.Ended)}`
