@@ -279,7 +279,7 @@ class HeldRangesIT {
           (name, values) ->
               assertThat(8 * Double.parseDouble(table.value(row, "coverage(root.m" + name + ")")))
                   .as("%s in %s", name, window)
-                  .isEqualTo(values.keySet().stream().filter(window::contains).count()));
+                  .isEqualTo((double) values.keySet().stream().filter(window::contains).count()));
     }
   }
 

@@ -114,6 +114,6 @@ final class DeletedTimes {
         (range, all) ->
             BoundaryPoints.parts(all)
                 .forEach(some -> entries.add(new LogEntry.DeleteData(List.copyOf(some), range))));
-    return entries;
+    return List.copyOf(entries);
   }
 }

@@ -657,9 +657,9 @@ class MqttListenerTest extends MqttFixture {
     long start = NOW_MS - 1_000_000;
     for (int i = 0; i < 25; i++) {
       String reading = "{'ts':%d,'%s':%s}";
-      publish(client, "p", reading.formatted(start + i * 1_000, "polled", i / 2));
-      publish(client, "p", reading.formatted(start + i * 1_000, "running", i % 2 == 0));
-      publish(client, "p", reading.formatted(start + i * 1_000 + i / 10 * 60_000, "rests", i));
+      publish(client, "p", reading.formatted(start + i * 1_000L, "polled", i / 2));
+      publish(client, "p", reading.formatted(start + i * 1_000L, "running", i % 2 == 0));
+      publish(client, "p", reading.formatted(start + i * 1_000L + i / 10 * 60_000L, "rests", i));
     }
     publish(client, "p", "{'ts':%d,'setpoint':70}".formatted(start));
 

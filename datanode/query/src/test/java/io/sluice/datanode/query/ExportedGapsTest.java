@@ -60,8 +60,10 @@ class ExportedGapsTest {
   /** Returns each millisecond in which a series is known, with its value. */
   private static List<String> held(
       QueriedCluster cluster, String pump, String name, int from, int to) throws StatusException {
-    String sql = "SELECT last_value(%s) FROM %s HOLD GROUP BY ([%d, %d), 1ms)";
-    return cluster.rows(sql.formatted(name, pump, from, to)).stream()
+    String sql =
+        "SELECT last_value(%s) FROM %s HOLD GROUP BY ([%d, %d), 1ms)"
+            .formatted(name, pump, from, to);
+    return cluster.rows(sql).stream()
         .filter(row -> row.get(1) != null)
         .map(Object::toString)
         .toList();

@@ -75,7 +75,7 @@ public final class StartState {
       boolean isBad = Quality.isUnknown(state.ending().number());
       writes.add(quality(time, isBad ? state.ending().value() : Quality.STALE));
     }
-    return writes;
+    return List.copyOf(writes);
   }
 
   private static Write quality(long time, Object value) {
