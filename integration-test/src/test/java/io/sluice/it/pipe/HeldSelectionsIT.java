@@ -127,7 +127,6 @@ class HeldSelectionsIT {
     write(edge, "uploaded", 0, END);
     startPipe("uploaded", "root.uploaded.**", "SELECT summary FROM root.uploaded.report");
     edge.run("ALTER PIPESINK uploaded (managed_selection='root.**')");
-    String request = "FETCH SENDERS '*' FROM (SELECT kw FROM root.uploaded.** WHERE %s)";
     Patience.await()
         .until(
             () -> !cloud.table("SHOW SENDERS WHERE ManagedSelection = 'root.**'").rows().isEmpty());
@@ -137,7 +136,8 @@ class HeldSelectionsIT {
         "uploaded",
         times -> {
           int done = doneRequests();
-          cloud.table(request.formatted(times));
+          cloud.table(
+              "FETCH SENDERS '*' FROM (SELECT kw FROM root.uploaded.** WHERE %s)".formatted(times));
           Patience.await().until(() -> doneRequests() > done);
         });
   }
