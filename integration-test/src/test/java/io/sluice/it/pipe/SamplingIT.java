@@ -55,7 +55,7 @@ class SamplingIT {
             "START PIPE p");
         for (int second = 0; second < 30; second++) {
           atEdge.run(
-              "INSERT INTO root.p(time, t) VALUES (%d, 1)".formatted(START_MS + second * 1_000));
+              "INSERT INTO root.p(time, t) VALUES (%d, 1)".formatted(START_MS + second * 1_000L));
         }
         device.send("p/setpoint", "70");
         device.awaitAcknowledgement();
