@@ -7,7 +7,7 @@ select
   ;
 leadingCondition : condition selectTail* SEMI* EOF ;
 selectColumn : condition (AS (identifier | STRING))? ;
-hold         : HOLD (FOR DURATION)? ;
+hold         : HOLD (FOR DURATION)? | RAW ;
 intoClause   : INTO intoTarget (COMMA intoTarget)* ;
 // The device may begin with a placeholder, which is a name to the lexer: "::" or one with "${1}".
 intoTarget   : ALIGNED? suffixPath LPAREN identifier (COMMA identifier)* RPAREN ;

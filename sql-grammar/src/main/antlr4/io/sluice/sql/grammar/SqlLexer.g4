@@ -79,6 +79,7 @@ GRANT         : 'GRANT' ;
 GROUP         : 'GROUP' ;
 HAVING        : 'HAVING' ;
 HOLD          : 'HOLD' ;
+RAW           : 'RAW' ;
 IF            : 'IF' ;
 IMPORT        : 'IMPORT' ;
 IN            : 'IN' ;

@@ -35,7 +35,7 @@ final class GroupByBuilder {
   /**
    * @param whereTimes the range of windows that give none themselves
    * @param rangeLater whether windows may get their range later
-   * @param held whether the query has the clause HOLD
+   * @param held whether the query can hold values
    */
   GroupByBuilder(TimeContext moment, TimeRange whereTimes, boolean rangeLater, boolean held) {
     this.held = held;

@@ -51,6 +51,9 @@ final class SelectBuilder {
     this.continuous = continuous;
     this.expressions = new ExpressionBuilder(moment);
     this.precision = moment.base().precision();
+    // Each run of a continuous query reads only times that have passed, whatever the clock says.
+    this.hold =
+        new Hold(Hold.UNLIMITED, continuous ? Long.MAX_VALUE : moment.now(), Hold.Kind.AUTOMATIC);
   }
 
   Select select(SelectContext select) {
@@ -88,22 +91,23 @@ final class SelectBuilder {
   }
 
   private void hold(SqlGrammar.HoldContext clause) {
-    once("HOLD");
-    long ticksMax =
-        clause.DURATION() == null
-            ? Hold.UNLIMITED
-            : DurationText.fixedTicks(clause.DURATION().getText(), precision).orElse(0);
-    if (ticksMax <= 0) {
-      throw ParseRefusal.semantic(
-          "HOLD FOR requires a positive duration of fixed length, such as 10m");
+    once("HOLD or RAW");
+    if (clause.RAW() != null) {
+      hold = null;
+    } else if (clause.DURATION() == null) {
+      hold = new Hold(Hold.UNLIMITED, hold.now(), Hold.Kind.BY_SAMPLING);
+    } else {
+      long ticksMax = DurationText.fixedTicks(clause.DURATION().getText(), precision).orElse(0);
+      if (ticksMax <= 0) {
+        throw ParseRefusal.semantic(
+            "HOLD FOR requires a positive duration of fixed length, such as 10m");
+      }
+      hold = new Hold(ticksMax, hold.now());
     }
-    // Each run of a continuous query reads only times that have passed, whatever the clock says.
-    hold =
-        new Hold(ticksMax, continuous ? Long.MAX_VALUE : moment.now(), clause.DURATION() == null);
   }
 
   private void checkLast(SelectContext select, List<Select.Column> columns, Where where) {
-    if (hold != null) {
+    if (hold != null && hold.kind() != Hold.Kind.AUTOMATIC) {
       throw ParseRefusal.semantic(
           "SELECT LAST returns stored points. For the values at one time, omit LAST and write HOLD WHERE time = now() - 1m.");
     }

@@ -37,7 +37,7 @@ final class SelectionBuilder {
       throw unsupported("INTO");
     }
     if (select.hold() != null) {
-      throw unsupported("HOLD");
+      throw unsupported(ParseRefusal.textOf(select.hold()));
     }
     if (!select.selectTail().isEmpty()) {
       throw unsupported(ParseRefusal.textOf(select.selectTail(0)));

@@ -4,18 +4,27 @@ import io.sluice.common.time.Sampling;
 import io.sluice.common.time.TimePrecision;
 
 /**
- * The clause HOLD: each value lasts until the next point of its series.
+ * How a query lets each value last until the next point of its series.
  *
  * @param ticksMax how long a value lasts at most, or {@link #UNLIMITED}
  * @param now the start of the statement, after which nothing is known
- * @param followsSampling whether the interval of a series takes the place of {@code ticksMax}
  */
-public record Hold(long ticksMax, long now, boolean followsSampling) {
+public record Hold(long ticksMax, long now, Kind kind) {
   public static final long UNLIMITED = Long.MAX_VALUE;
+
+  /** Which values are held, and for how long. */
+  public enum Kind {
+    /** All values, for {@link #ticksMax}. */
+    FIXED,
+    /** All values, for as long as the sampling of their series allows. */
+    BY_SAMPLING,
+    /** The same where the sampling calls for it. The query has neither HOLD nor RAW. */
+    AUTOMATIC
+  }
 
   /** A clause with the same limit for all series. */
   public Hold(long ticksMax, long now) {
-    this(ticksMax, now, /* followsSampling= */ false);
+    this(ticksMax, now, Kind.FIXED);
   }
 
   /**
@@ -23,7 +32,7 @@ public record Hold(long ticksMax, long now, boolean followsSampling) {
    * in the points of a client sets no limit, because HOLD is how that client says otherwise.
    */
   public long ticksMax(Sampling sampling, TimePrecision precision) {
-    return followsSampling && sampling.setBy() != Sampling.SetBy.AUTOMATIC
+    return kind != Kind.FIXED && sampling.setBy() != Sampling.SetBy.AUTOMATIC
         ? sampling.ticksMax(precision)
         : ticksMax;
   }

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * @param last SELECT LAST: one row per series with its latest point
  * @param byDevice ALIGN BY DEVICE: rows device after device, the device in a column
  * @param prefixes what the paths of columns and conditions come after
- * @param hold null if the series are joined at equal timestamps
+ * @param hold null for the clause RAW, with which series are joined at equal timestamps
  * @param times the part of WHERE that is one range of time
  * @param where what rows must hold besides; null for nothing
  * @param having what rows of aggregates must hold; null for nothing
@@ -40,6 +40,16 @@ public record Select(
    *     that stands for one column
    */
   public record Column(Expression value, String alias) {}
+
+  /** Returns whether the query has the clause HOLD. */
+  public boolean hasHold() {
+    return hold != null && hold.kind() != Hold.Kind.AUTOMATIC;
+  }
+
+  /** Returns whether the query has neither HOLD nor RAW, so that the sampling decides. */
+  public boolean isAutomatic() {
+    return hold != null && !hasHold();
+  }
 
   /** Returns this query with other columns. */
   public Select with(List<Column> others) {

@@ -173,7 +173,7 @@ public final class ContinuousQueryStatements implements ContinuousQueries {
             && windows.calendar() != null
             && Set.of(CalendarWindows.Unit.HOUR, CalendarWindows.Unit.SHIFT)
                 .contains(windows.calendar().unit());
-    if (query.hold() != null || byHours || FunctionNames.callsDefault(query, udfs())) {
+    if (query.hasHold() || byHours || FunctionNames.callsDefault(query, udfs())) {
       regions.features().require(Feature.HELD_VALUES);
     }
   }

@@ -84,7 +84,7 @@ final class PartialQuery {
   /** Repeats each column of one path for each prefix, as the query does when it runs. */
   private static Select withFullPaths(Select query) {
     // With HOLD, a condition belongs to the prefix of its column.
-    boolean needsPrefixes = query.hold() != null && query.where() != null;
+    boolean needsPrefixes = query.hasHold() && query.where() != null;
     if (needsPrefixes
         || query.byDevice()
         || query.prefixes().size() == 1

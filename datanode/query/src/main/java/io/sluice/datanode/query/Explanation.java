@@ -70,7 +70,7 @@ final class Explanation {
   }
 
   private void operators(int columns) {
-    if (select.hold() != null) {
+    if (select.hasHold()) {
       long ticksMax = select.hold().ticksMax();
       steps.add(
           "Hold each value until its next point or gap"

@@ -30,7 +30,7 @@ final class HeldClauses {
 
   /** Checks a query whose calls are {@linkplain ResolvedCalls marked}. */
   static void check(Select select) throws StatusException {
-    if (select.hold() != null) {
+    if (select.hasHold()) {
       new HeldClauses(select).checkHeld();
       return;
     }

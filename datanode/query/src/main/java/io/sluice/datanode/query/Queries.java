@@ -125,7 +125,7 @@ public final class Queries {
   /** Finds the series that a SELECT reads. */
   public SelectedSeries seriesOf(Select select) throws StatusException {
     SelectedSeries series = SelectedSeries.of(regions, Paths.of(select), columnOrder);
-    return select.hold() == null ? series : held(series);
+    return select.hasHold() ? held(series) : series;
   }
 
   /** Returns some series as a query with HOLD reads them. */
@@ -175,7 +175,11 @@ public final class Queries {
 
   private QueryContext context(Select select, ZoneId zone, boolean continuous) {
     return new QueryContext(
-        new TimeBase(zone, regions.precision()), functions, profile, continuous, select.hold());
+        new TimeBase(zone, regions.precision()),
+        functions,
+        profile,
+        continuous,
+        select.hasHold() ? select.hold() : null);
   }
 
   private StatementResult.Rows last(Select select, ZoneId zone) throws StatusException {

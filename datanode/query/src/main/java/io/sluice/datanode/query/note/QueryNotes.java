@@ -103,7 +103,7 @@ public record QueryNotes(Queries queries, TimeBase timeBase, Instant now) {
 
   private static List<String> sideEffects(Select given, Select suggested) {
     List<String> sentences = new ArrayList<>();
-    if (given.hold() == null && suggested.hold() != null) {
+    if (!given.hasHold() && suggested.hasHold()) {
       sentences.add("With HOLD, a value lasts until its next point.");
     }
     if (!given.groupBy().levels().equals(suggested.groupBy().levels())) {
@@ -151,7 +151,7 @@ public record QueryNotes(Queries queries, TimeBase timeBase, Instant now) {
     SelectedSeries series = before.series();
     if (!Paths.of(select).equals(Paths.of(before.select()))) {
       series = queries.seriesOf(select);
-    } else if (select.hold() != null && before.select().hold() == null) {
+    } else if (select.hasHold() && !before.select().hasHold()) {
       series = queries.held(series);
     }
     Select instant = select.within(new TimeRange(0, 0));

@@ -35,7 +35,7 @@ final class SeparateTimestamps {
   }
 
   Optional<Doubt> check() throws StatusException {
-    if (select.hold() != null) {
+    if (select.hasHold()) {
       return Optional.empty();
     }
     for (Combination combination :

@@ -45,7 +45,7 @@ record UnknownTime(CheckedQuery query) {
                     FUNCTIONS.contains(call.name().toLowerCase(Locale.ROOT))
                         && attribute(call, "maxGap").isEmpty())
             .toList();
-    if (calls.isEmpty() || query.select().hold() != null) {
+    if (calls.isEmpty() || query.select().hasHold()) {
       return Optional.empty();
     }
     String name = calls.get(0).name();

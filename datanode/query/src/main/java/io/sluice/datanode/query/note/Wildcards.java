@@ -18,7 +18,7 @@ record Wildcards(CheckedQuery query) {
 
   Optional<Doubt> check() {
     Select select = query.select();
-    if (select.hold() != null || query.series().all().isEmpty()) {
+    if (select.hasHold() || query.series().all().isEmpty()) {
       return Optional.empty();
     }
     // The groups of LEVEL and TAGS make one value of each aggregate.

@@ -36,7 +36,7 @@ public record ExportPlan(Select select, SelectedSeries series, ClusterRegions un
   /** Returns whether a query lists stored points under the names of their series. */
   public static boolean listsSeries(Select select) {
     return !select.last()
-        && select.hold() == null
+        && !select.hasHold()
         && select.groupBy().equals(GroupBy.NOTHING)
         && select.columns().stream()
             .allMatch(
