@@ -50,19 +50,23 @@ public final class QueryText {
 
   /** Adds HOLD, and removes a FILL other than that with a constant. */
   public QueryText held() {
-    SqlGrammar.FillContext fill =
+    List<SqlGrammar.FillContext> fills =
         descendants(select, SqlGrammar.FillContext.class)
             .filter(one -> descendants(one, SqlGrammar.ConstantContext.class).findAny().isEmpty())
-            .findAny()
-            .orElse(null);
-    String limit =
-        fill == null || fill.DURATION() == null ? "" : " FOR " + fill.DURATION().getText();
-    String rest =
-        fill == null
-            ? text
-            : text.substring(0, start(fill)).stripTrailing() + text.substring(end(fill));
+            .toList();
+    boolean limited = !fills.isEmpty() && fills.get(0).DURATION() != null;
+    return replaced(fills, "")
+        .afterFrom(limited ? "HOLD FOR " + fills.get(0).DURATION().getText() : "HOLD");
+  }
+
+  /** Adds RAW. */
+  public QueryText raw() {
+    return afterFrom("RAW");
+  }
+
+  private QueryText afterFrom(String clause) {
     int from = end(select.path(select.path().size() - 1));
-    return new QueryText(rest.substring(0, from) + " HOLD" + limit + rest.substring(from));
+    return of(text.substring(0, from) + " " + clause + text.substring(from));
   }
 
   /** Adds ALIGN BY DEVICE, and removes GROUP BY LEVEL if that is the only grouping. */
@@ -81,24 +85,6 @@ public final class QueryText {
             "");
     int end = rest.end(rest.select);
     return of(rest.text.substring(0, end) + " ALIGN BY DEVICE" + rest.text.substring(end));
-  }
-
-  /** Replaces the ORDER BY clause. */
-  public QueryText orderedBy(String keys) {
-    return replaced(
-        descendants(select, SqlGrammar.OrderByContext.class).limit(1).toList(), "ORDER BY " + keys);
-  }
-
-  /** Replaces a sort key by the name or the expression of a column. Both are counted from 0. */
-  public QueryText withSortKey(int key, int column) {
-    SqlGrammar.SelectColumnContext named = select.selectColumn(column);
-    return replaced(
-        descendants(select, SqlGrammar.SortKeyContext.class)
-            .skip(key)
-            .limit(1)
-            .map(SqlGrammar.SortKeyContext::condition)
-            .toList(),
-        textOf(named.identifier() == null ? named.condition() : named.identifier()));
   }
 
   /** Returns the expression of a column, which is counted from 0, as an operand. */

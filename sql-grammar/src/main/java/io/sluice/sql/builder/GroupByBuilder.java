@@ -182,7 +182,7 @@ final class GroupByBuilder {
 
   private GroupBy.Condition condition(Options options) {
     if (options.number == null && held) {
-      return new GroupBy.Condition(options.value, Comparison.GREATER_OR_EQUAL, 1, false);
+      return new GroupBy.Condition(options.value, Comparison.GREATER_OR_EQUAL, 0, false);
     } else if (options.number == null) {
       throw ParseRefusal.semantic("GROUP BY CONDITION needs a number of rows, such as KEEP>=2");
     }

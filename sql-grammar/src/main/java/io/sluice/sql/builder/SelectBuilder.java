@@ -3,6 +3,7 @@ package io.sluice.sql.builder;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.expression.ExpressionText;
+import io.sluice.sql.expression.Literal;
 import io.sluice.sql.grammar.SqlGrammar;
 import io.sluice.sql.grammar.SqlGrammar.SelectContext;
 import io.sluice.sql.refusal.ParseRefusal;
@@ -17,6 +18,7 @@ import io.sluice.sql.time.TimeContext;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -69,6 +71,8 @@ final class SelectBuilder {
     select.selectTail().forEach(clause -> tail(clause, where));
     if (last) {
       checkLast(select, columns, where);
+    } else {
+      orderBy.forEach(key -> checkSortKey(key.value(), columns));
     }
     if (byDevice) {
       columns.forEach(column -> checkByDevice(column.value()));
@@ -122,6 +126,35 @@ final class SelectBuilder {
       throw ParseRefusal.notSupported(
           select, "SELECT LAST can be combined only with WHERE, ORDER BY, LIMIT and OFFSET");
     }
+  }
+
+  private static void checkSortKey(Expression key, List<Select.Column> columns) {
+    if (!constant(key)) {
+      return;
+    }
+    String shown = "ORDER BY " + ParseRefusal.shown(ExpressionText.of(key));
+    OptionalInt position = Select.columnNamedBy(key, columns);
+    if (position.isEmpty()) {
+      throw ParseRefusal.semantic(
+          "%s names no column. Write the expression or its name without quotes, or its position in SELECT without Time and Device, as in ORDER BY %d."
+              .formatted(shown, columns.size()));
+    }
+    boolean isCounted = ((Expression.Constant) key).value() instanceof Literal.Number;
+    if (isCounted
+        && columns.subList(0, position.getAsInt()).stream()
+            .flatMap(column -> Expression.flatten(column.value()))
+            .anyMatch(SelectBuilder::hasWildcard)) {
+      throw ParseRefusal.semantic(
+          "%s is ambiguous, because a wildcard can select several columns before it. Use ORDER BY %s."
+              .formatted(
+                  shown,
+                  ParseRefusal.shown(ExpressionText.of(columns.get(position.getAsInt()).value()))));
+    }
+  }
+
+  private static boolean hasWildcard(Expression expression) {
+    return expression instanceof Expression.Path path
+        && path.nodes().stream().anyMatch(node -> !node.startsWith("`") && node.contains("*"));
   }
 
   private static void checkByDevice(Expression expression) {

@@ -79,7 +79,12 @@ public record GroupBy(Rows rows, List<Integer> levels, List<String> tags) {
    *     the group
    */
   public record Condition(Expression value, Comparison keep, long rows, boolean ignoreNull)
-      implements Rows {}
+      implements Rows {
+    /** Returns whether the clause has no KEEP, and thus asks for periods of held values. */
+    public boolean listsPeriods() {
+      return rows == 0 && !ignoreNull;
+    }
+  }
 
   /** Rows with no more than {@code gapMs} between neighbours. */
   public record Session(long gapMs) implements Rows {}

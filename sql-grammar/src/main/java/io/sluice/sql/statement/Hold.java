@@ -28,12 +28,13 @@ public record Hold(long ticksMax, long now, Kind kind) {
   }
 
   /**
-   * Returns how long a value of one series lasts at most. An interval that the node has only found
-   * in the points of a client sets no limit, because HOLD is how that client says otherwise.
+   * Returns how long a value of one series lasts at most. With HOLD, an interval that the node has
+   * only found in the points of a client sets no limit, because that clause says otherwise.
    */
   public long ticksMax(Sampling sampling, TimePrecision precision) {
-    return kind != Kind.FIXED && sampling.setBy() != Sampling.SetBy.AUTOMATIC
-        ? sampling.ticksMax(precision)
-        : ticksMax;
+    boolean follows =
+        kind == Kind.AUTOMATIC
+            || (kind == Kind.BY_SAMPLING && sampling.setBy() != Sampling.SetBy.AUTOMATIC);
+    return follows ? Math.min(ticksMax, sampling.ticksMax(precision)) : ticksMax;
   }
 }

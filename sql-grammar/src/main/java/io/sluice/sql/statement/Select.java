@@ -2,8 +2,11 @@ package io.sluice.sql.statement;
 
 import io.sluice.common.time.TimeRange;
 import io.sluice.sql.expression.Expression;
+import io.sluice.sql.expression.Literal;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -40,6 +43,21 @@ public record Select(
    *     that stands for one column
    */
   public record Column(Expression value, String alias) {}
+
+  /** Returns the index of the column that a constant sort key names by its position or alias. */
+  public static OptionalInt columnNamedBy(Expression key, List<Column> columns) {
+    if (!(key instanceof Expression.Constant constant)) {
+      return OptionalInt.empty();
+    }
+    return IntStream.range(0, columns.size())
+        .filter(
+            i ->
+                constant.value() instanceof Literal.Number position
+                    ? position.text().equals(Integer.toString(i + 1))
+                    : constant.value() instanceof Literal.Text name
+                        && name.value().equals(columns.get(i).alias()))
+        .findFirst();
+  }
 
   /** Returns whether the query has the clause HOLD. */
   public boolean hasHold() {

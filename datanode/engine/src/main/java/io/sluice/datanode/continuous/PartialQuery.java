@@ -41,7 +41,7 @@ final class PartialQuery {
 
   PartialQuery(SelectInto statement, SelectedSeries all) {
     this.statement = statement;
-    this.query = withFullPaths(statement.query());
+    this.query = withFullPaths(statement.query(), all.isHeld());
     this.all = all;
     if (query.byDevice() && !devicesVary() && query.orderBy().isEmpty()) {
       List<String> devices = positionedDevices();
@@ -82,9 +82,9 @@ final class PartialQuery {
   }
 
   /** Repeats each column of one path for each prefix, as the query does when it runs. */
-  private static Select withFullPaths(Select query) {
-    // With HOLD, a condition belongs to the prefix of its column.
-    boolean needsPrefixes = query.hasHold() && query.where() != null;
+  private static Select withFullPaths(Select query, boolean held) {
+    // With held values, a condition belongs to the prefix of its column.
+    boolean needsPrefixes = held && query.where() != null;
     if (needsPrefixes
         || query.byDevice()
         || query.prefixes().size() == 1

@@ -13,7 +13,7 @@ import io.sluice.common.time.WallClock;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.pipe.SinkProbe;
 import io.sluice.datanode.pipe.fetch.ReceiverHistory;
-import io.sluice.datanode.query.note.QueryNotes;
+import io.sluice.datanode.query.mistake.QueryCheck;
 import io.sluice.datanode.query.plan.ColumnOrder;
 import io.sluice.datanode.query.user.CatalogFunctions;
 import io.sluice.datanode.result.StatementResult;
@@ -302,8 +302,8 @@ public final class StatementExecutor {
     return dispatch("", statement, context);
   }
 
-  private QueryNotes notes(UserView view, StatementContext context) {
-    return new QueryNotes(
+  private QueryCheck queryCheck(UserView view, StatementContext context) {
+    return new QueryCheck(
         view.queries(), new TimeBase(context.zone(), regions.precision()), clock.now());
   }
 
@@ -326,14 +326,19 @@ public final class StatementExecutor {
       return new StatementResult.Done(insert.note());
     }
     if (statement instanceof Select select) {
-      StatementResult result = notes(view, context).select(select, sql);
+      StatementResult result = queryCheck(view, context).select(select, sql);
       return context.exports() ? view.queries().exported(select, result, clock.now()) : result;
+    }
+    if (statement instanceof Explain
+        || statement instanceof SelectInto
+        || statement instanceof ContinuousQueryStatement.Create) {
+      queryCheck(view, context).check(statement, sql);
     }
     if (statement instanceof Explain explain) {
       return view.queries().explain(explain, context.zone());
     }
     if (statement instanceof SelectInto into) {
-      return view.copies().rows(into, context.zone()).withNote(notes(view, context).on(into, sql));
+      return view.copies().rows(into, context.zone());
     }
     if (statement instanceof DeleteData delete) {
       List<PathPattern> series = delete.patterns().stream().map(PathPattern::of).toList();
@@ -386,10 +391,7 @@ public final class StatementExecutor {
       return loadStatements.execute(load, view.writer(), context);
     }
     if (statement instanceof ContinuousQueryStatement continuous) {
-      StatementResult result = continuousQueries.execute(continuous, context, view);
-      return statement instanceof ContinuousQueryStatement.Create
-          ? result.withNote(notes(view, context).on(statement, sql))
-          : result;
+      return continuousQueries.execute(continuous, context, view);
     }
     if (statement instanceof ClusterStatement.Flush flush) {
       return view.databases().flush(flush);

@@ -1,6 +1,7 @@
 package io.sluice.datanode.continuous;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.common.status.StatusException;
 import java.nio.file.Path;
@@ -148,18 +149,85 @@ class HeldSummariesTest {
     }
   }
 
-  @Test
-  void creatingAQueryThatWouldCountGapsReturnsTheStatementWithHold() throws Exception {
-    insert("plc.@online", "(@0, true)");
-    insert("plc.p.running", "(@0, true)");
-    String create =
-        "CREATE CQ q BEGIN SELECT time_integral(running) INTO root.s.d(h) FROM root.r.plc.p %sGROUP BY (1h) END";
+  @ParameterizedTest
+  @ValueSource(strings = {"", "WHERE v > 5 "})
+  void withoutHoldEachColumnFollowsTheSamplingOfItsSeries(String where) throws Exception {
+    String query =
+        "SELECT avg(v), count(v), max_time(v)%s FROM root.r.* " + where + "GROUP BY (%s10s)";
+    insert("p.v", "(@0, 10)");
+    insert("q.v", "(@0, 10)");
+    db.run("ALTER TIMESERIES root.r.p.v SET SAMPLING ON CHANGE");
+    Summaries.Query summary =
+        db.create("", query.formatted(" INTO root.s.${2}(a, b, c)", "") + " ALIGN BY DEVICE");
+    var random = new Random(1);
+    for (int now = 50; now < 200; now += 10) {
+      String row = "(@" + (1 + random.nextInt(now)) + ", " + random.nextInt(16) + ")";
+      insert("p.v", row);
+      insert("q.v", row);
+      summary.runAt(now);
+    }
 
-    assertThat(db.note(create.formatted("")))
-        .contains("recorded as unknown.")
-        .endsWith(" Drop the query, and use: " + create.formatted("HOLD "));
-    db.run("DROP CQ q");
+    String range = "[@0, @190), ";
+    assertThat(db.rows("SELECT a FROM root.s.p"))
+        .isEqualTo(
+            db.rows("SELECT avg(v) FROM root.r.p HOLD " + where + "GROUP BY (" + range + "10s)"));
+    assertThat(db.rows("SELECT c FROM root.s.p"))
+        .isEqualTo(
+            db.rows(
+                "SELECT max_time(v) FROM root.r.p RAW " + where + "GROUP BY (" + range + "10s)"));
+    assertThat(db.rows("SELECT a FROM root.s.q"))
+        .isEqualTo(
+            db.rows("SELECT avg(v) FROM root.r.q RAW " + where + "GROUP BY (" + range + "10s)"))
+        .isNotEqualTo(db.rows("SELECT a FROM root.s.p"));
+  }
+
+  @Test
+  void aSeriesThatHeldValuesCannotAnswerIsLeftOut() throws Exception {
+    Summaries.Query query =
+        db.create("", "SELECT sum(v) INTO root.s.${2}(::) FROM root.r.* GROUP BY (10s)");
+    insert("p.v", "(@0, 1)");
+    insert("q.v", "(@0, 2)");
+    db.run("ALTER TIMESERIES root.r.p.v SET SAMPLING ON CHANGE");
+    query.runAt(10);
+
+    assertThat(db.rows("SELECT v FROM root.s.*")).containsExactly("0=2.0");
+  }
+
+  @Test
+  void aQueryThatWouldCountGapsIsRefusedWithTheStatementToUse() throws Exception {
+    insert("plc.@online", "(@0, true)");
+    insert("plc.p.kw", "(@0, 1)");
+    String create =
+        "CREATE CQ q BEGIN SELECT time_integral(kw) INTO root.s.d(h) FROM root.r.plc.p %sGROUP BY (1h) END";
+
+    assertThatThrownBy(() -> db.run(create.formatted("")))
+        .hasMessageContaining("recorded gaps")
+        .hasMessageEndingWith(" Use: " + create.formatted("HOLD "));
     assertThat(db.note(create.formatted("HOLD "))).isEmpty();
+  }
+
+  @Test
+  void aWildcardIsRefusedBeforeItMatchesSeveralDevices() {
+    String create =
+        "CREATE CQ q BEGIN SELECT avg(v) INTO root.s.${2}(::) FROM root.r.* WHERE i > 1 GROUP BY (1h)%s END";
+
+    assertThatThrownBy(() -> db.run(create.formatted("")))
+        .hasMessageEndingWith(" Use: " + create.formatted(" ALIGN BY DEVICE"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"v > 2", "NOT v <= 2", "v IN (3, 100)"})
+  void aStoredQueryStillRequiresItsConditionForAllMatches(String condition) throws Exception {
+    Summaries.Query query =
+        db.create(
+            "",
+            "SELECT sum(a.v) INTO root.s.d(a) FROM root.r RAW WHERE %s GROUP BY (10s)"
+                .formatted(condition.replace("v", "*.v")));
+    insert("a.v", "(@0, 3), (@1, 3)");
+    insert("b.v", "(@0, 100), (@1, 1)");
+    query.runAt(10);
+
+    assertThat(db.rows("SELECT a FROM root.s.d")).containsExactly("0=3.0");
   }
 
   @Test
@@ -169,9 +237,8 @@ class HeldSummariesTest {
     }
     String fixed =
         "CREATE CQ q BEGIN SELECT avg(v * i) INTO root.s.g(w, x, y, z) FROM root.r.* GROUP BY (1h) END";
-    assertThat(db.note(fixed)).contains("of every device").doesNotContainIgnoringCase("use: ");
-
-    String copy = "SELECT v INTO root.t.${2}(::) FROM root.r.* WHERE i > 1";
-    assertThat(db.note(copy)).endsWith("Use: " + copy + " ALIGN BY DEVICE");
+    assertThatThrownBy(() -> db.run(fixed))
+        .hasMessageContaining("of every device")
+        .hasMessageNotContaining("Use: ");
   }
 }

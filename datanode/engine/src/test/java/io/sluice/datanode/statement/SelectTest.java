@@ -95,8 +95,6 @@ class SelectTest {
         "time = 1 or time = 8|1 8",
         "time != 3 and time < 5|1 2 4",
         "time in (2, 7, 8)|2 8",
-        "nosuch > 1|",
-        "nosuch > 1 or i = 2|2",
         "i > 1e0|2 3 4 5 6 8",
         "none is null and i < 2|1",
       })
@@ -125,12 +123,6 @@ class SelectTest {
   }
 
   @Test
-  void eachOfManySeriesMayBeAnotherOfSeveralValues() throws Exception {
-    assertThat(times("select i from root.a.d, root.b.e where i in (3, 100)")).isEqualTo("3");
-    assertThat(times("select i from root.a.d, root.b.e where i in (3, 4)")).isEmpty();
-  }
-
-  @Test
   void aConditionsOwnSeriesAreNotShown() throws Exception {
     assertThat(ask("select l, i from root.a.d where f > 4.5 and b = true order by time desc"))
         .isEqualTo(
@@ -148,9 +140,9 @@ class SelectTest {
   }
 
   @Test
-  void aPathOfManySeriesMustHoldForEach() throws Exception {
-    assertThat(times("select i from root.a.d, root.b.e where i > 2")).isEqualTo("3");
-    assertThat(times("select i from root.a.d, root.b.e where not i <= 2")).isEqualTo("3");
+  void aConditionOnManySeriesIsRefused() {
+    assertThatThrownBy(() -> execute("select i from root.a.d, root.b.e where i > 2"))
+        .hasMessageStartingWith("i in WHERE matches several series");
   }
 
   @Test

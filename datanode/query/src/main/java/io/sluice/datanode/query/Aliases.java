@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 
 /** Resolves the aliases of SELECT's columns in the clauses after it. */
 final class Aliases {
@@ -28,11 +29,16 @@ final class Aliases {
     }
   }
 
-  /** The keys of ORDER BY, with aliases replaced by their columns. */
+  /** The keys of ORDER BY, with aliases and positions replaced by their columns. */
   List<SortKey> orderBy() {
     return select.orderBy().stream()
-        .map(key -> new SortKey(meant(key.value()), key.descending(), key.nullsFirst()))
+        .map(key -> new SortKey(sorted(key.value()), key.descending(), key.nullsFirst()))
         .toList();
+  }
+
+  private Expression sorted(Expression key) {
+    OptionalInt column = Select.columnNamedBy(key, select.columns());
+    return column.isPresent() ? select.columns().get(column.getAsInt()).value() : meant(key);
   }
 
   /** The column with this alias; the expression itself if there is none. */

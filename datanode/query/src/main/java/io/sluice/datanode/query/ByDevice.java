@@ -91,7 +91,7 @@ final class ByDevice {
     boolean grouped = select.groupBy().rows() != null;
     columns.forEach(column -> places.putIfAbsent(column.value(), 1 + places.size()));
     int shown = 1 + places.size();
-    boolean ascending = RowsPlan.madeAscending(places.keySet());
+    boolean ascending = RowsPlan.madeAscending(places.keySet(), select, select.hasHold());
     DeviceOrder order = new DeviceOrder(aliases.orderBy(), measurements, places, ascending);
     List<Expression> values = List.copyOf(places.keySet());
     plans = new DevicePlans(select, series, columnSeries, context, values, having());
@@ -121,7 +121,7 @@ final class ByDevice {
               RowsPlan plan = plans.of(device);
               plan.typed(types);
               RowBlocks own = plan.open(order.timesDescending(), 0);
-              return RowOrder.filled(own, select.fill(), types, context);
+              return plan.filled(own, select.fill(), types, order.timesDescending());
             });
     rows = context.profile().measure("Align by device", rows);
     rows = RowOrder.ordered(rows, select.rows(), all, order.keys(), shown, context.profile());

@@ -174,7 +174,10 @@ final class ByTags {
     }
     TimeRange times = RowOrder.times(select);
     GroupBy.Rows windows = select.groupBy().rows();
-    Holding holding = matches == null ? null : new Holding(series.gaps(), matches);
+    Holding holding =
+        series.gaps() == null
+            ? null
+            : new Holding(series.gaps(), matches, new HoldRule(select, series)::holds);
     RowsWanted wanted =
         new RowsWanted(columns, calls, times, null, null, windows, null, holding, context);
     return new RowsPlan(wanted, series.regions(), series::at);

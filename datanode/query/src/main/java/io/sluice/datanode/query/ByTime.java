@@ -34,8 +34,11 @@ final class ByTime {
   private final QueryContext context;
   private final Aliases aliases;
 
-  /** Null without HOLD. */
+  /** Null unless the query holds or integrates values. */
   private final Holding holding;
+
+  /** Whether all columns hold their values, so that each match of FROM has its own condition. */
+  private final boolean allHeld;
 
   private final Expansion.Scopes scopes;
   private final Expansion read;
@@ -61,14 +64,11 @@ final class ByTime {
     this.series = series;
     this.context = context;
     this.aliases = new Aliases(select);
-    if (context.held()) {
-      var matches = new Matches(select, series);
-      this.holding = new Holding(series.gaps(), matches);
-      this.scopes = matches;
-    } else {
-      this.holding = null;
-      this.scopes = expression -> List.of(this::series);
-    }
+    var matches = new Matches(select, series);
+    HoldRule rule = series.gaps() == null ? null : new HoldRule(select, series);
+    this.holding = rule == null ? null : new Holding(series.gaps(), matches, rule::holds);
+    this.allHeld = context.held() && !(select.isAutomatic() && rule.decidesEachTerm());
+    this.scopes = context.held() ? matches : expression -> List.of(this::series);
     this.read = new Expansion(scopes);
     this.shown = shown(Levels.countsAll(select));
   }
@@ -110,7 +110,9 @@ final class ByTime {
     }
     int shownColumns = places.size();
     boolean descending = byTime() && select.orderBy().get(0).descending();
-    boolean inOrder = byTime() && !(descending && RowsPlan.madeAscending(places.keySet()));
+    boolean inOrder =
+        byTime()
+            && !(descending && RowsPlan.madeAscending(places.keySet(), select, context.held()));
     List<SortColumn> keys = inOrder ? List.of() : sortColumns();
     plan = new RowsPlan(wanted(), series.regions(), this::found);
     plan.checkWhere();
@@ -127,7 +129,8 @@ final class ByTime {
     aliases.requireOwnNames(results, withTime);
     boolean asRead = keys.isEmpty() && select.fill() == null;
     RowBlocks rows = plan.open(inOrder && descending, asRead ? RowOrder.wanted(select.rows()) : 0);
-    rows = RowOrder.apply(rows, select, types, keys, shownColumns, context);
+    rows = plan.filled(rows, select.fill(), types, inOrder && descending);
+    rows = RowOrder.ordered(rows, select.rows(), types, keys, shownColumns, context.profile());
     return new StatementResult.Rows(results, withTime, rows);
   }
 
@@ -215,7 +218,9 @@ final class ByTime {
         List.copyOf(places.keySet()),
         calls,
         times,
-        select.where() == null || context.held() ? null : read.condition(select.where()),
+        select.where() == null || allHeld
+            ? null
+            : Expansion.in(this::series).condition(select.where()),
         having,
         groups,
         groupedBy == null ? null : RowOrder.groupedBy(groupedBy, read),

@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.tsfile.enums.TSDataType;
 
 /**
@@ -34,6 +36,9 @@ final class DevicePlans {
   private final List<Expression> columns;
   private final Expression having;
   private final AggregateCalls calls = new AggregateCalls();
+
+  /** Null unless the query holds or integrates values. */
+  private final HoldRule rule;
 
   /**
    * @param columnSeries by device and column; a condition's series are none of a column
@@ -53,6 +58,7 @@ final class DevicePlans {
     this.context = context;
     this.columns = columns;
     this.having = having;
+    this.rule = series.gaps() == null ? null : new HoldRule(select, series);
     columns.forEach(column -> calls.add(column, column));
     if (having != null) {
       calls.add(having, having);
@@ -63,18 +69,28 @@ final class DevicePlans {
     Expansion conditions = Expansion.in(path -> ofDevice(device, path));
     Expression groupedBy = select.groupBy().value();
     Expression where = select.where() == null ? null : conditions.condition(select.where());
+    Expression grouped = groupedBy == null ? null : conditions.condition(groupedBy);
+    Function<String, SelectedSeries.Found> named = name -> found(device, name);
+    Holding holding = null;
+    QueryContext own = context;
+    if (series.gaps() != null) {
+      HoldRule ofDevice = rule.ofDevice(named, Stream.of(where, grouped));
+      holding = new Holding(series.gaps(), expression -> where, ofDevice::holds);
+      Collection<Expression> terms = calls.inputs().isEmpty() ? columns : calls.inputs().keySet();
+      own = select.hasHold() || ofDevice.holdsAny(terms.stream()) ? context : context.stored();
+    }
     RowsWanted wanted =
         new RowsWanted(
             columns,
             calls,
             RowOrder.times(select),
-            context.held() ? null : where,
+            where,
             having,
             select.groupBy().rows(),
-            groupedBy == null ? null : conditions.condition(groupedBy),
-            context.held() ? new Holding(series.gaps(), expression -> where) : null,
-            context);
-    return new RowsPlan(wanted, series.regions(), name -> found(device, name));
+            grouped,
+            holding,
+            own);
+    return new RowsPlan(wanted, series.regions(), named);
   }
 
   private List<Expression.Series> ofDevice(String device, Expression.Path path) {

@@ -42,7 +42,7 @@ final class Explanation {
       Select select, SelectedSeries series, int columns, TimePrecision precision) {
     Explanation explanation = new Explanation(select, precision);
     explanation.scans(series);
-    explanation.operators(columns);
+    explanation.operators(columns, series.isHeld());
     return new ResultTable()
         .text("distribution plan")
         .rowsOf(explanation.steps, step -> new Object[] {step})
@@ -69,11 +69,12 @@ final class Explanation {
         + (times.last() == Long.MAX_VALUE ? "" : ", to " + times.last());
   }
 
-  private void operators(int columns) {
-    if (select.hasHold()) {
+  private void operators(int columns, boolean held) {
+    if (held) {
       long ticksMax = select.hold().ticksMax();
       steps.add(
           "Hold each value until its next point or gap"
+              + (select.isAutomatic() ? ", where its sampling calls for that" : "")
               + (ticksMax == Hold.UNLIMITED ? "" : ", for at most " + ticksMax + precision.word()));
     }
     if (select.where() != null) {

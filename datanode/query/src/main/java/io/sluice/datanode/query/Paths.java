@@ -22,7 +22,7 @@ public final class Paths {
 
   private Paths() {}
 
-  static boolean isFull(List<String> path) {
+  public static boolean isFull(List<String> path) {
     return path.size() > 1 && path.get(0).equals(ROOT);
   }
 
@@ -81,16 +81,27 @@ public final class Paths {
     requireFew(select.prefixes(), Stream.concat(shown.stream(), others.stream()).toList());
     List<PathPattern> patterns = new ArrayList<>();
     shown.forEach(path -> patterns.addAll(patterns(select.prefixes(), path.nodes())));
-    // With ** in SELECT, devices may be below the prefix, and the condition applies to each.
-    boolean deep =
-        select.byDevice() && shown.stream().anyMatch(path -> path.nodes().contains(ANY_NODES));
-    for (Expression.Path path : others) {
-      patterns.addAll(patterns(select.prefixes(), path.nodes()));
-      if (deep) {
-        List<String> below = new ArrayList<>(List.of(ANY_NODES));
-        below.addAll(path.nodes());
-        patterns.addAll(patterns(select.prefixes(), below));
-      }
+    boolean deep = hasDeepDevices(select);
+    others.forEach(path -> patterns.addAll(ofCondition(select.prefixes(), path, deep)));
+    return patterns;
+  }
+
+  /** With ** in SELECT, devices may be below the prefix, and the condition applies to each. */
+  static boolean hasDeepDevices(Select select) {
+    return select.byDevice()
+        && select.columns().stream()
+            .flatMap(column -> in(column.value()))
+            .anyMatch(path -> path.nodes().contains(ANY_NODES));
+  }
+
+  /** The patterns of a path outside of the SELECT clause. */
+  static List<PathPattern> ofCondition(
+      List<List<String>> prefixes, Expression.Path path, boolean deepDevices) {
+    List<PathPattern> patterns = new ArrayList<>(patterns(prefixes, path.nodes()));
+    if (deepDevices) {
+      List<String> below = new ArrayList<>(List.of(ANY_NODES));
+      below.addAll(path.nodes());
+      patterns.addAll(patterns(prefixes, below));
     }
     return patterns;
   }

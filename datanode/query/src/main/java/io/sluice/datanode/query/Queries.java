@@ -2,10 +2,12 @@ package io.sluice.datanode.query;
 
 import io.sluice.common.feature.Feature;
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.NanoClock;
 import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.TimeRange;
+import io.sluice.datanode.query.aggregate.Integrals;
 import io.sluice.datanode.query.expression.ColumnExpression;
 import io.sluice.datanode.query.held.Reporting;
 import io.sluice.datanode.query.plan.ColumnOrder;
@@ -24,7 +26,10 @@ import io.sluice.datanode.result.ResultColumn;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.sql.statement.Explain;
+import io.sluice.sql.statement.Fill;
+import io.sluice.sql.statement.Hold;
 import io.sluice.sql.statement.Select;
+import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.read.RowBlocks;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -32,6 +37,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.tsfile.enums.TSDataType;
 
 /** Executes queries over all regions, for statements and client calls. Thread-safe. */
@@ -76,10 +82,10 @@ public final class Queries {
   /** The same for a SELECT without LAST whose {@linkplain #seriesOf series} are known. */
   public StatementResult.Rows select(Select select, SelectedSeries series, ZoneId zone)
       throws StatusException {
-    QueryContext context = context(select, zone, /* continuous= */ false);
+    QueryContext context = context(select, series.isHeld(), zone, /* continuous= */ false);
     return select.groupBy().tags().isEmpty()
         ? selected(select, series, context).rows()
-        : new ByTags(resolved(select), series, context).rows();
+        : new ByTags(checked(select, series), series, context).rows();
   }
 
   /** Returns the result of a SELECT as an export needs it, and takes over its rows. */
@@ -119,17 +125,38 @@ public final class Queries {
 
   /** The rows of a SELECT without LAST, with their devices and series. */
   public SelectedRows selected(Select select, ZoneId zone) throws StatusException {
-    return selected(select, seriesOf(select), context(select, zone, /* continuous= */ false));
+    SelectedSeries series = seriesOf(select);
+    return selected(
+        select, series, context(select, series.isHeld(), zone, /* continuous= */ false));
   }
 
-  /** Finds the series that a SELECT reads. */
-  public SelectedSeries seriesOf(Select select) throws StatusException {
-    SelectedSeries series = SelectedSeries.of(regions, Paths.of(select), columnOrder);
-    return select.hasHold() ? held(series) : series;
+  /** Finds the series that a SELECT reads, and decides whether it holds their values. */
+  public SelectedSeries seriesOf(Select given) throws StatusException {
+    SelectedSeries series = SelectedSeries.of(regions, Paths.of(given), columnOrder);
+    if (given.last() || !given.isAutomatic()) {
+      return given.hasHold() ? held(series) : series;
+    }
+    Select select = resolved(given);
+    if (!HoldRule.applies(select)) {
+      return series;
+    }
+    var decider = new SamplingDecider(unrestricted);
+    series = series.with(decider.decideOnChange(series.all()));
+    if (HoldRule.terms(select).anyMatch(Integrals::is)) {
+      series = series.withGapsIn(unrestricted);
+    }
+    // The interval of a sampled series limits how long it holds.
+    return new HoldRule(select, series).holdsAny()
+        ? held(series.with(decided(series.all())))
+        : series;
   }
 
-  /** Returns some series as a query with HOLD reads them. */
-  public SelectedSeries held(SelectedSeries series) throws StatusException {
+  /** Returns some series with the sampling that now applies to them. */
+  public List<SeriesInfo> decided(List<SelectedSeries.Found> series) throws StatusException {
+    return new SamplingDecider(unrestricted).decide(series);
+  }
+
+  private SelectedSeries held(SelectedSeries series) throws StatusException {
     regions.features().require(Feature.HELD_VALUES);
     return series.held(unrestricted);
   }
@@ -147,7 +174,7 @@ public final class Queries {
   /** Returns the rows for a continuous query, as if only the given series existed. */
   public SelectedRows continued(Select select, SelectedSeries series, ZoneId zone)
       throws StatusException {
-    return selected(select, series, context(select, zone, /* continuous= */ true));
+    return selected(select, series, context(select, series.isHeld(), zone, /* continuous= */ true));
   }
 
   /**
@@ -160,9 +187,19 @@ public final class Queries {
     return select;
   }
 
+  private Select checked(Select given, SelectedSeries series) throws StatusException {
+    Select select = resolved(given);
+    Optional<String> refusal = HoldRule.refusal(select, series);
+    if (refusal.isPresent()) {
+      throw new StatusException(
+          StatusCode.SEMANTIC_ERROR, refusal.get() + " RAW after FROM reads the stored points.");
+    }
+    return select;
+  }
+
   private SelectedRows selected(Select given, SelectedSeries series, QueryContext context)
       throws StatusException {
-    Select select = resolved(given);
+    Select select = checked(given, series);
     Clauses.check(select);
     if (!select.byDevice()) {
       var query = new ByTime(select, series, context);
@@ -173,19 +210,20 @@ public final class Queries {
     return new SelectedRows(rows, query.shownDevices(), series, query::lineages);
   }
 
-  private QueryContext context(Select select, ZoneId zone, boolean continuous) {
+  private QueryContext context(Select select, boolean held, ZoneId zone, boolean continuous) {
+    Hold hold = select.hold();
+    if (held && select.fill() instanceof Fill.Previous previous && previous.within() != null) {
+      hold = new Hold(Math.max(1, previous.within().ticks()), hold.now(), hold.kind());
+    }
     return new QueryContext(
-        new TimeBase(zone, regions.precision()),
-        functions,
-        profile,
-        continuous,
-        select.hasHold() ? select.hold() : null);
+        new TimeBase(zone, regions.precision()), functions, profile, continuous, hold, held);
   }
 
   private StatementResult.Rows last(Select select, ZoneId zone) throws StatusException {
     List<PathPattern> patterns = Paths.ofColumns(select);
     var order = new LastOrder(select.orderBy());
-    UserCalls calls = new UserCalls(context(select, zone, /* continuous= */ false));
+    UserCalls calls =
+        new UserCalls(context(select, /* held= */ false, zone, /* continuous= */ false));
     ColumnExpression where =
         select.where() == null
             ? null

@@ -5,19 +5,13 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.expression.ColumnExpression;
 import io.sluice.datanode.query.expression.InputColumn;
-import io.sluice.datanode.query.operator.LinearFilled;
-import io.sluice.datanode.query.operator.PreviousFilled;
 import io.sluice.datanode.query.operator.ProjectedRows;
 import io.sluice.datanode.query.operator.SortColumn;
 import io.sluice.datanode.query.operator.SortedRows;
-import io.sluice.datanode.query.operator.TimeBound;
-import io.sluice.datanode.query.plan.Constants;
-import io.sluice.datanode.query.plan.QueryContext;
 import io.sluice.datanode.query.profile.Profile;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.expression.ExpressionText;
-import io.sluice.sql.statement.Fill;
 import io.sluice.sql.statement.GroupBy;
 import io.sluice.sql.statement.Select;
 import io.sluice.sql.statement.Slice;
@@ -26,10 +20,9 @@ import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.read.SlicedRows;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.enums.TSDataType;
 
-/** The last steps of a query: FILL, ORDER BY, LIMIT and OFFSET. */
+/** The last steps of a query: ORDER BY, LIMIT and OFFSET. */
 final class RowOrder {
   /** The answer to a query that no series matches, whatever it selects. */
   static final StatementResult.Rows NOTHING =
@@ -42,19 +35,6 @@ final class RowOrder {
    * @param keys empty to keep the order of the rows
    * @param shown how many columns, from the first, the answer has; others were for sorting only
    */
-  static RowBlocks apply(
-      RowBlocks rows,
-      Select select,
-      List<TSDataType> types,
-      List<SortColumn> keys,
-      int shown,
-      QueryContext context)
-      throws StatusException {
-    RowBlocks filled = filled(rows, select.fill(), types, context);
-    return ordered(filled, select.rows(), types, keys, shown, context.profile());
-  }
-
-  /** The same without FILL. */
   static RowBlocks ordered(
       RowBlocks rows,
       Slice slice,
@@ -74,25 +54,6 @@ final class RowOrder {
       ordered = profile.measure("Remove sort keys", new ProjectedRows(ordered, columns));
     }
     return sliced(ordered, slice, profile);
-  }
-
-  static RowBlocks filled(RowBlocks rows, Fill fill, List<TSDataType> types, QueryContext context)
-      throws StatusException {
-    Profile profile = context.profile();
-    if (fill instanceof Fill.Previous previous) {
-      TimeBound bound =
-          previous.within() == null ? null : new TimeBound(previous.within(), context.timeBase());
-      return profile.measure("Fill (previous)", new PreviousFilled(rows, types, null, bound));
-    } else if (fill instanceof Fill.Linear) {
-      return profile.measure("Fill (linear)", new LinearFilled(rows, types));
-    } else if (fill instanceof Fill.With constant) {
-      Column[] values = new Column[types.size()];
-      for (int i = 0; i < values.length; i++) {
-        values[i] = Constants.filling(constant.value(), types.get(i), context.timeBase());
-      }
-      return profile.measure("Fill (constant)", new PreviousFilled(rows, types, values, null));
-    }
-    return rows;
   }
 
   private static RowBlocks sliced(RowBlocks rows, Slice slice, Profile profile) {

@@ -30,7 +30,7 @@ class ExplanationTest {
   void whatIsReadAndWhatIsDoneWithIt() throws Exception {
     assertThat(
             explain(
-                "sum(i) + 1, count(x) from root.** where time >= 5 and i > 3"
+                "sum(i) + 1, count(x) from root.** where time >= 5 and root.b.d.i > 3"
                     + " group by ([0, 10), 2ms), level = 1 having sum(i) > 1 fill(previous)"
                     + " order by time desc limit 3 offset 1"))
         .isEqualTo(
@@ -38,7 +38,7 @@ class ExplanationTest {
             distribution plan
             Scan root.a: 2 series in 1 region(s), from 5
             Scan root.b: 1 series in 1 region(s), from 5
-            Filter rows: i > 3
+            Filter rows: root.b.d.i > 3
             Aggregate by time and level [1]
             Filter groups: sum(i) > 1
             Answer 3 column(s)

@@ -89,7 +89,7 @@ class GroupByTagsTest {
         "last_value(odd) from root.w.* group by tags(nobody) > combines series of"
             + " different types",
         "count(*) as n from root.w.a group by tags(town) > alias 'n' can only be matched with one",
-        "count(flow) from root.w.** where flow = 1 group by tags(town) > Only time filters",
+        "count(flow) from root.w.** where time = 1 or time = 3 group by tags(town) > Only time filters",
         "count(flow) from root.w.** group by tags(town) having count(flow) = 1 > Having clause",
         "count(flow) from root.w.** group by tags(town) align by device > align by device",
         "count(flow) from root.w.** group by tags(town) order by count(flow) > can be"

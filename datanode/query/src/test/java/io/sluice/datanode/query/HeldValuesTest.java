@@ -89,7 +89,7 @@ class HeldValuesTest {
           select time_integral(kw) as e from root.*.* hold where time < 2000 order by e desc limit 1 align by device; root.b.p1,200.0
           select max_value(kw) from root.*.* hold having max_value(kw) < 5 align by device; root.a.p2,3.0
           select __endTime, time_duration(running) from root.a.p1 hold group by condition(running); 5999,5000
-          select avg(kw) from root.a.p1 hold where nothing > 1; null
+          select avg(kw) from root.a.p1 hold where nothing > 1; 701: nothing in WHERE matches no series
           select median(kw), percentile(kw, 0.25), percentile(kw, 1) from root.a.p1; 15.0,12.5,20.0
           select median(kw) from root.a.* group by level = 1; 6.5
           select median(kw) from root.a.p1 group by ([0, 9000), 5s, 4s); 15.0 / 20.0 / null
@@ -134,7 +134,7 @@ class HeldValuesTest {
           select count_if(running, 1) from root.a.p1 hold; counter_increase
           select count(kw > 1) from root.a.p1 hold; time_duration
           select diff(kw) from root.a.p1 hold; diff(avg(x))
-          select top_k(kw, 'k'='1') from root.a.p1 hold; Omit HOLD
+          select top_k(kw, 'k'='1') from root.a.p1 hold; Use RAW
           select kw from root.a.p1 hold fill(previous); Omit FILL
           select last kw from root.a.p1 hold; WHERE time =
           select p*.kw * p*.kw from root.a hold; Move the wildcard to FROM
@@ -146,10 +146,10 @@ class HeldValuesTest {
           select avg(kw) from root.a.p1 hold group by condition(running, keep >= 2); HAVING
           select avg(kw) from root.a.p1 hold where time % 2 = 0; hour_of_day
           select time_integral(kw, 'maxGap'='1s') from root.a.p1 hold; HOLD FOR
-          select time_integral(kw, 'method'='linear') from root.a.p1 hold; omit HOLD
+          select time_integral(kw, 'method'='linear') from root.a.p1 hold; use RAW
           select coverage(kw) from root.a.p1 hold; WHERE time >=
-          select coverage(kw) from root.a.p1; Add HOLD
-          select total(p*.kw) from root.a; Add HOLD
+          select coverage(kw) from root.a.p1 raw; Omit RAW
+          select total(p*.kw) from root.a raw; Omit RAW
           select p1.kw, kw from root.a, root.a.p1 hold where running; only one of them
           select percentile(kw, 95) from root.a.p1; 0.95
           select kw from root.a.p1 hold for 1mo; fixed length

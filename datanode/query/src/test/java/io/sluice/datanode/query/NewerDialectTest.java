@@ -40,7 +40,7 @@ class NewerDialectTest {
           count_time(*) from root.p.* group by level = 1 => 701: count_time cannot be combined
           count_time(*) from root.p.* group by tags(k) => 701: count_time cannot be combined
           n, length(t) from root.p.a fill(previous, 2ms) => 1,3 / 1,3 / 1,1 / null,2 / 8,3
-          n, length(t) from root.p.a order by time desc fill(previous, 3ms) => 8,3 / 8,2 / null,1 / null,3 / 1,3
+          n, length(t) from root.p.a order by time desc fill(previous, 3ms) => 8,3 / null,2 / 1,1 / 1,3 / 1,3
           last_value(n) from root.p.a group by ([1970-01-01, 1970-04-01), 1mo) fill(previous, 1mo) => 8 / 8 / null
           n from root.p.a fill(linear, 2ms) => 701: Only FILL(PREVIOUS) support
           count(n) from root.p.a group by ([1969-12-01, 1970-02-02), 1mo1d) => 2 / 0

@@ -6,7 +6,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.query.into.IntoQueries;
-import io.sluice.datanode.query.note.QueryNotes;
+import io.sluice.datanode.query.mistake.QueryCheck;
 import io.sluice.datanode.query.plan.ColumnOrder;
 import io.sluice.datanode.query.user.CatalogFunctions;
 import io.sluice.datanode.query.user.JarFolder;
@@ -69,13 +69,16 @@ public final class QueriedCluster implements AutoCloseable {
     } catch (SqlException e) {
       throw new StatusException(e.code(), e.getMessage(), e);
     }
+    var check =
+        new QueryCheck(
+            queries,
+            new TimeBase(zone, TimePrecision.MILLISECOND),
+            Instant.ofEpochMilli(FakeDatabases.NOW_MS));
+    if (statement instanceof Explain || statement instanceof SelectInto) {
+      check.check(statement, sql);
+    }
     if (statement instanceof Select select) {
-      StatementResult result =
-          new QueryNotes(
-                  queries,
-                  new TimeBase(zone, TimePrecision.MILLISECOND),
-                  Instant.ofEpochMilli(FakeDatabases.NOW_MS))
-              .select(select, sql);
+      StatementResult result = check.select(select, sql);
       return exports
           ? queries.exported(select, result, Instant.ofEpochMilli(FakeDatabases.NOW_MS))
           : result;

@@ -102,10 +102,8 @@ class QueryExamplesTest {
 
   @Test
   void anExpressionStandsForEachCombinationOfSeries() throws Exception {
-    assertThat(ask("select n + n from root.p.* where time = 2"))
-        .isEqualTo(
-            "|Time|root.p.a.n+root.p.a.n|root.p.a.n+root.p.b.n|root.p.b.n+root.p.a.n|root.p.b.n+root.p.b.n|\n"
-                + "|2|4.0|22.0|22.0|40.0|\n");
+    assertThat(ask("select *.n + a.n from root.p where time = 2"))
+        .isEqualTo("|Time|root.p.a.n+root.p.a.n|root.p.b.n+root.p.a.n|\n|2|4.0|22.0|\n");
   }
 
   @Test

@@ -117,7 +117,7 @@ class QueryFootprintTest {
         "select top_k(image, 'k'='200') from root.film.camera",
         "select image from root.cameras.* hold where time >= 1 and time < 2",
         "select replace(image, 'x', 'a longer text, by which the result becomes sixty times as long') from root.cameras.c0",
-        "select fleet.d1*.s + fleet.d10*.s from root",
+        "select s + s + s + s + s + s + s + s + s + s + s + s + s + s + s + s + s + s + s + s from root.fleet.* hold",
         "select count(s) from root.fleet.* group by session(1ms) order by count(s) align by device",
         "select stddev(s) from root.fleet.* group by ([0, 200), 100ms, 1ms)"
       })

@@ -171,7 +171,7 @@ class TimeWeightedTest {
       time_integral(s,'method'='step') from root.a.d where time >= 1000 | 10.0
       time_integral(s,'unit'='2s'), time_weighted_avg(s) from root.a.d | 6.5,3.25
       time_weighted_avg(ok), time_weighted_avg(s > 3) from root.a.d | 0.75,0.25
-      time_weighted_avg(s) from root.a.d where ok and time >= 1000 and time < 2000 | 2.0
+      time_weighted_avg(s) from root.a.d raw where ok and time >= 1000 and time < 2000 | 2.0
       time_weighted_avg(s) from root.a.d where time >= 3500 group by ([2000,4000),1s) | null / 3.5
       time_weighted_avg(s) from root.a.d where time < 0 | null
       time_integral(s) from root.a.d group by count(s, 2) | 2.0 / 4.0
@@ -180,8 +180,8 @@ class TimeWeightedTest {
       time_integral(s) from root.a.d where time not between 1500 and 2499 group by ([0,4000),3s,2s) | 4.0 / 4.0
       time_integral(s) from root.a.d where s < 5 or time < 500 | 9.0
       time_integral(s) from root.a.d where not (time > 500 and s > 5) | 9.0
-      time_integral(s) from root.a.d where time < 1500 and ok or time >= 2500 and ok | 7.0
-      time_integral(s) from root.a.d where ok and (time < 1500 or time >= 2500) | 7.0
+      time_integral(s) from root.a.d raw where time < 1500 and ok or time >= 2500 and ok | 7.0
+      time_integral(s) from root.a.d raw where ok and (time < 1500 or time >= 2500) | 7.0
       time_integral(s) from root.a.d where time != 2000 | 9.0
       time_weighted_avg(s) from root.a.d where time >= 100 and time < 200 or time >= 1450 and time < 1550 | 3.0
       counter_increase(s,'tolerance'='9') from root.a.d where time < 1500 or time >= 2500 | -2.0

@@ -58,6 +58,11 @@ final class AdjacentPoints {
     return beforeFirst;
   }
 
+  /** Returns whether {@link #after} finds a point. That is false if there is no lookup. */
+  boolean existsAfter(TimeRange window) throws StatusException {
+    return lookup != null && after(window) != null;
+  }
+
   /** The first point after a window whose rows have all been added; null if there is none. */
   Point after(TimeRange window) throws StatusException {
     // A lookup can find a point that was written after the scan began, and that is never added.

@@ -23,6 +23,11 @@ public interface AggregateFunction {
     return of(types, attributes);
   }
 
+  /** Returns this function for a series whose last value is known only before a time. */
+  default AggregateFunction knownBefore(long time) {
+    return this;
+  }
+
   /** Returns whether the result includes what happens between rows. */
   default boolean coversTime() {
     return false;

@@ -49,8 +49,15 @@ final class AreaUnderCurve implements Accumulator {
    * @param extend whether the first and last value hold until the edges of the window; otherwise
    *     the points outside of it are used
    * @param gapMsMax the longest line, or the longest time for which a value holds
+   * @param knownBefore the time at which the last value of the series stops holding
    */
-  record Options(boolean average, boolean linear, boolean extend, double gapMsMax, long unitMs) {}
+  record Options(
+      boolean average,
+      boolean linear,
+      boolean extend,
+      double gapMsMax,
+      long unitMs,
+      long knownBefore) {}
 
   AreaUnderCurve(Options options, AdjacentPoints adjacent) {
     this.options = options;
@@ -117,7 +124,10 @@ final class AreaUnderCurve implements Accumulator {
             first.value(), Math.min(options.gapMsMax(), Order.difference(first.timeMs(), startMs)));
       }
       if (last != null && hasEnd) {
-        cover(last.value(), Math.min(options.gapMsMax(), Order.difference(endMs, last.timeMs())));
+        cover(
+            last.value(),
+            Math.min(
+                options.gapMsMax(), Order.difference(heldUntil(endMs, window), last.timeMs())));
       }
       return;
     }
@@ -130,11 +140,21 @@ final class AreaUnderCurve implements Accumulator {
     }
     Point latest = last == null ? before : last;
     if (latest != null && hasEnd) {
-      Point after = options.linear() ? adjacent.after(window) : new Point(endMs, latest.value());
+      Point after =
+          options.linear()
+              ? adjacent.after(window)
+              : new Point(heldUntil(endMs, window), latest.value());
       if (after != null) {
         connect(latest, after, startMs, endMs);
       }
     }
+  }
+
+  /** Only a later point, as in a forecast, lets a value hold in time that is not yet known. */
+  private long heldUntil(long endMs, TimeRange window) throws StatusException {
+    return endMs <= options.knownBefore() || adjacent.existsAfter(window)
+        ? endMs
+        : options.knownBefore();
   }
 
   /** Adds the part of the curve between two consecutive points that lies between two times. */

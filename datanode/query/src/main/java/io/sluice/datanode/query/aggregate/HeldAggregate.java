@@ -4,7 +4,6 @@ import io.sluice.common.status.StatusException;
 import io.sluice.storage.read.series.StepRule;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import org.apache.tsfile.enums.TSDataType;
 
@@ -104,13 +103,6 @@ public record HeldAggregate(
   private static void requireSteps(List<TSDataType> types, Attributes attributes, List<String> keys)
       throws StatusException {
     requireNumberOrBoolean(types, attributes);
-    if (attributes.get("maxGap") != null) {
-      throw attributes.refusal("has no 'maxGap' with HOLD. Write the limit as in HOLD FOR 10m.");
-    } else if (attributes.get("edges") != null
-        || !Objects.requireNonNullElse(attributes.get("method"), "step").equalsIgnoreCase("step")) {
-      throw attributes.refusal(
-          "always uses steps with HOLD. Omit 'method' and 'edges', or omit HOLD to connect the points with lines.");
-    }
     attributes.requireOnly(keys);
   }
 

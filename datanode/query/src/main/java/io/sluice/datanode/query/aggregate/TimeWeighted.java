@@ -10,15 +10,23 @@ import org.apache.tsfile.enums.TSDataType;
 /** {@code time_integral} and {@code time_weighted_avg}: checks their arguments and attributes. */
 final class TimeWeighted implements AggregateFunction {
   static final TimeWeighted INTEGRAL =
-      new TimeWeighted(false, List.of("method", "edges", "maxGap", "unit"));
-  static final TimeWeighted AVERAGE = new TimeWeighted(true, List.of("method", "edges", "maxGap"));
+      new TimeWeighted(false, List.of("method", "edges", "maxGap", "unit"), Long.MAX_VALUE);
+  static final TimeWeighted AVERAGE =
+      new TimeWeighted(true, List.of("method", "edges", "maxGap"), Long.MAX_VALUE);
 
   private final boolean average;
   private final List<String> keys;
+  private final long knownBefore;
 
-  private TimeWeighted(boolean average, List<String> keys) {
+  private TimeWeighted(boolean average, List<String> keys, long knownBefore) {
     this.average = average;
     this.keys = keys;
+    this.knownBefore = knownBefore;
+  }
+
+  @Override
+  public AggregateFunction knownBefore(long time) {
+    return new TimeWeighted(average, keys, time);
   }
 
   @Override
@@ -51,7 +59,8 @@ final class TimeWeighted implements AggregateFunction {
             linear,
             extend,
             (double) gapMsMax,
-            ticks(attributes, "unit", attributes.timeBase().precision().perSecond()));
+            ticks(attributes, "unit", attributes.timeBase().precision().perSecond()),
+            knownBefore);
     AdjacentPoints adjacent = new AdjacentPoints(lookup, gapMsMax);
     Optional<Reach> reach =
         extend

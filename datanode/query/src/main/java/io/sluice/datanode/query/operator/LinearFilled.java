@@ -10,7 +10,9 @@ import java.math.BigInteger;
 import java.time.LocalDate;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.ToLongFunction;
 import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.block.column.ColumnBuilder;
@@ -29,6 +31,13 @@ public final class LinearFilled extends RowsOver {
   /** The last value of each column before the first waiting block. */
   private final Point[] before;
 
+  private final EarlierValues earlier;
+  private final boolean descending;
+
+  /** In descending order, the values that follow the last block. */
+  private final Map<Integer, Point> afterLast = new HashMap<>();
+
+  private boolean begun;
   private boolean ended;
 
   /**
@@ -36,8 +45,11 @@ public final class LinearFilled extends RowsOver {
    */
   private record Point(long timeMs, Column value) {}
 
-  public LinearFilled(RowBlocks rows, List<TSDataType> types) {
+  public LinearFilled(
+      RowBlocks rows, List<TSDataType> types, EarlierValues earlier, boolean descending) {
     super(rows);
+    this.earlier = earlier;
+    this.descending = descending;
     this.types = types;
     this.before = new Point[types.size()];
   }
@@ -51,6 +63,12 @@ public final class LinearFilled extends RowsOver {
         memory.add(BlockSizes.of(block));
         waiting.add(block);
       }
+      if (!descending && !begun && !ended) {
+        beforeRange(block, 0).forEach((column, point) -> before[column] = point);
+      } else if (descending && ended && !waiting.isEmpty()) {
+        afterLast.putAll(beforeRange(waiting.getLast(), waiting.getLast().getPositionCount() - 1));
+      }
+      begun = true;
     }
     if (waiting.isEmpty()) {
       return null;
@@ -61,6 +79,18 @@ public final class LinearFilled extends RowsOver {
     waiting.remove();
     memory.release(bytes);
     return filled;
+  }
+
+  /** Returns the values before the time range, for the columns that the earliest row lacks. */
+  private Map<Integer, Point> beforeRange(TsBlock block, int row) throws StatusException {
+    Map<Integer, Point> points = new HashMap<>();
+    earlier
+        .beforeRange(
+            EarlierValues.nullIn(block, row).stream()
+                .filter(column -> interpolates(types.get(column)))
+                .toList())
+        .forEach((column, value) -> points.put(column, new Point(value.time(), value.value())));
+    return points;
   }
 
   /** Whether all values needed to fill the first waiting block are known. */
@@ -93,7 +123,7 @@ public final class LinearFilled extends RowsOver {
       }
       first = false;
     }
-    return null;
+    return afterLast.get(column);
   }
 
   private static Point point(TsBlock block, int column, int fromRow) {

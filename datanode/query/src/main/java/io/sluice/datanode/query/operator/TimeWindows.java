@@ -93,6 +93,34 @@ public final class TimeWindows implements Iterator<TimeWindow> {
             startMs, endMs == Long.MAX_VALUE ? lastMs : Math.min(endMs - 1, lastMs), startMs);
   }
 
+  /** Returns the latest window that would begin by a time that precedes the first window. */
+  public TimeWindow latestBy(long time) {
+    if (windows.calendar() != null) {
+      return around(windows.endsIncluded() ? time - 1 : time);
+    }
+    long tooLate = 0;
+    long early = -1;
+    while (early > Long.MIN_VALUE / 2 && beginsAfter(early, time)) {
+      tooLate = early;
+      early *= 2;
+    }
+    while (tooLate - early > 1) {
+      long middle = early + (tooLate - early) / 2;
+      if (beginsAfter(middle, time)) {
+        tooLate = middle;
+      } else {
+        early = middle;
+      }
+    }
+    // The start of the earliest windows can be out of range.
+    return at(early) == null ? at(tooLate) : at(early);
+  }
+
+  private boolean beginsAfter(long window, long time) {
+    TimeWindow found = at(window);
+    return found != null && found.firstMs() > time;
+  }
+
   private TimeWindow after(TimeWindow window) {
     if (windows.calendar() == null) {
       return at(++index);

@@ -4,6 +4,7 @@ import io.sluice.datanode.query.aggregate.AggregateFunctions;
 import io.sluice.sql.expression.Expression;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -37,6 +38,16 @@ public final class AggregateCalls {
     for (int i = 0; i < read.parts().size(); i++) {
       add(shown.parts().get(i), read.parts().get(i));
     }
+  }
+
+  /** Returns those that some expressions contain. */
+  AggregateCalls usedBy(List<Expression> shown) {
+    var used = new AggregateCalls();
+    shown.stream()
+        .flatMap(Expression::flatten)
+        .filter(inputs::containsKey)
+        .forEach(call -> used.inputs.put(call, inputs.get(call)));
+    return used;
   }
 
   /** For each call that is shown, the calls from which it is computed. */

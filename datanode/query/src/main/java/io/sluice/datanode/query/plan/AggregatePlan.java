@@ -97,7 +97,25 @@ final class AggregatePlan implements RowSource {
     }
     CoveredTimes covered = CoveredTimes.of(wanted.where(), call);
     ArgumentLookup lookup = ArgumentLookup.of(scans, call.arguments().get(0), covered.rows());
-    return SeparatePeriods.of(covered.periods(), () -> builtIn.of(types, attributes, lookup));
+    AggregateFunction limited = builtIn.knownBefore(knownBefore(call));
+    return SeparatePeriods.of(covered.periods(), () -> limited.of(types, attributes, lookup));
+  }
+
+  /** A continuous query stores the windows that have ended, and corrects them when rows arrive. */
+  private long knownBefore(Expression.Call call) throws StatusException {
+    if (wanted.holding() == null || wanted.context().continuous()) {
+      return Long.MAX_VALUE;
+    }
+    GapSeries gaps = wanted.holding().gaps();
+    List<GapSeries.Of> series = Lineages.series(call).map(scans::found).map(gaps::of).toList();
+    gaps.readHorizons(series);
+    long now = wanted.context().hold().now();
+    return series.stream()
+            .mapToLong(gaps::horizonOf)
+            .filter(last -> last < now)
+            .min()
+            .orElse(now - 1)
+        + 1;
   }
 
   /** The rows from which the arguments of these aggregates are computed. */

@@ -88,6 +88,12 @@ final class AggregateResults {
   }
 
   ExpressionCompiler compiler() {
+    return compiler(results, userCalls);
+  }
+
+  /** Returns a compiler for expressions over some aggregates. */
+  static ExpressionCompiler compiler(
+      Map<Expression, ColumnExpression> results, UserCalls userCalls) {
     return new ExpressionCompiler(
         expression -> {
           if (expression instanceof Expression.Series && !results.containsKey(expression)) {

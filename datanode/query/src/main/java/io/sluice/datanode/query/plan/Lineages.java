@@ -36,6 +36,11 @@ final class Lineages {
     bound.put(call, lineage::terms);
   }
 
+  /** Registers the calls of a part of the plan. */
+  void addAll(Lineages part) {
+    bound.putAll(part.bound);
+  }
+
   /** A column without aggregates, such as the end time, depends on all others. */
   Lineage of(Expression column) {
     List<Expression> shown =

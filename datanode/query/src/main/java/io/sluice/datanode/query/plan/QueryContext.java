@@ -12,11 +12,18 @@ import io.sluice.sql.statement.Hold;
  * @param profile measures the operators
  * @param continuous whether {@code diff} and similar functions start from the last row before the
  *     time range
- * @param hold null unless the query has that clause
+ * @param hold null with RAW
+ * @param held whether values are held, which the sampling can also call for without HOLD
  */
 public record QueryContext(
-    TimeBase timeBase, UserFunctions functions, Profile profile, boolean continuous, Hold hold) {
-  public boolean held() {
-    return hold != null;
+    TimeBase timeBase,
+    UserFunctions functions,
+    Profile profile,
+    boolean continuous,
+    Hold hold,
+    boolean held) {
+  /** Returns the context of a part of the query that reads stored points. */
+  public QueryContext stored() {
+    return new QueryContext(timeBase, functions, profile, continuous, hold, /* held= */ false);
   }
 }

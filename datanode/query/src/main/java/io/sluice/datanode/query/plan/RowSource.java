@@ -25,6 +25,9 @@ interface RowSource {
    */
   RowBlocks open(boolean descending, long limitRows) throws StatusException;
 
+  /** Releases a source that is not opened. */
+  default void discard() {}
+
   /** For expressions without aggregates. */
   static RowSource of(List<Expression> expressions, Scans scans) {
     return expressions.stream().anyMatch(TransformedSeries::in)

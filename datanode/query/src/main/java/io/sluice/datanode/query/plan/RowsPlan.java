@@ -13,10 +13,13 @@ import io.sluice.datanode.query.profile.Profile;
 import io.sluice.datanode.query.scalar.ScalarFunctions;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.sql.expression.Expression;
+import io.sluice.sql.statement.Fill;
+import io.sluice.sql.statement.Select;
 import io.sluice.storage.read.RowBlocks;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import org.apache.tsfile.enums.TSDataType;
 
@@ -26,6 +29,7 @@ import org.apache.tsfile.enums.TSDataType;
  */
 public final class RowsPlan {
   private final RowsWanted wanted;
+  private final Set<Expression> heldCalls;
   private final Scans scans;
   private final RowSource source;
   private final Lineages lineages;
@@ -40,9 +44,10 @@ public final class RowsPlan {
    *     which then has no value in any row
    */
   public RowsPlan(
-      RowsWanted wanted, ClusterRegions regions, Function<String, SelectedSeries.Found> series)
+      RowsWanted given, ClusterRegions regions, Function<String, SelectedSeries.Found> series)
       throws StatusException {
-    this.wanted = wanted;
+    this.heldCalls = given.heldCalls();
+    this.wanted = given.aggregated() && heldCalls.isEmpty() ? given.stored() : given;
     this.scans = new Scans(wanted, regions, series);
     this.lineages = new Lineages(wanted, scans);
     this.source = source();
@@ -54,14 +59,20 @@ public final class RowsPlan {
   }
 
   private RowSource source() throws StatusException {
-    if (wanted.holding() != null) {
-      return wanted.aggregated()
-          ? new HeldAggregatePlan(wanted, scans, lineages)
-          : new HeldRowSource(wanted, scans);
+    if (!wanted.aggregated()) {
+      return wanted.context().held()
+          ? new HeldRowSource(wanted, scans)
+          : RowSource.of(wanted.columns(), scans);
+    } else if (heldCalls.isEmpty()) {
+      return new AggregatePlan(wanted, scans, lineages);
     }
-    return wanted.aggregated()
-        ? new AggregatePlan(wanted, scans, lineages)
-        : RowSource.of(wanted.columns(), scans);
+    return heldCalls.size() == wanted.calls().inputs().size()
+        ? new HeldAggregatePlan(wanted, scans, lineages)
+        : new MixedAggregates(wanted, heldCalls, scans, lineages);
+  }
+
+  Lineages lineages() {
+    return lineages;
   }
 
   /**
@@ -105,8 +116,19 @@ public final class RowsPlan {
         .closedWith(scans.userCalls().memory().run(() -> rows(descending, limitRows)));
   }
 
+  /**
+   * Applies FILL, which may be null, to the opened rows.
+   *
+   * @param shown the types of the columns, as clients see them
+   */
+  public RowBlocks filled(RowBlocks rows, Fill fill, List<TSDataType> shown, boolean descending)
+      throws StatusException {
+    return new Filling(wanted, scans, heldCalls).apply(rows, fill, shown, descending);
+  }
+
   /** Releases a plan that was needed only for its types. */
   public void discard() {
+    source.discard();
     scans.userCalls().destroy();
   }
 
@@ -127,9 +149,31 @@ public final class RowsPlan {
   }
 
   /** Whether rows of such columns can only be made in ascending order. */
-  public static boolean madeAscending(Collection<Expression> columns) {
-    return columns.stream()
-        .anyMatch(column -> AggregateCalls.in(column) || TransformedSeries.in(column));
+  public static boolean madeAscending(Collection<Expression> columns, Select select, boolean held) {
+    // The earlier value of a series can be looked up, but that of an expression depends on the
+    // rows.
+    boolean fillsExpressions =
+        !held
+            && select.fill() instanceof Fill.Previous
+            && !columns.stream().allMatch(Expression.Series.class::isInstance);
+    return fillsExpressions
+        || comparesRows(select.where())
+        || columns.stream()
+            .anyMatch(
+                column ->
+                    AggregateCalls.in(column)
+                        || TransformedSeries.in(column)
+                        || comparesRows(column));
+  }
+
+  /** Returns whether an expression, which may be null, compares values with the earlier ones. */
+  static boolean comparesRows(Expression expression) {
+    return Expression.flatten(expression)
+        .anyMatch(
+            part ->
+                part instanceof Expression.Call call
+                    && ScalarFunctions.ofRows(call.name())
+                    && ScalarFunctions.needsOtherRows(call.name()));
   }
 
   private static boolean leavesOutEmptyRows(Expression column) {

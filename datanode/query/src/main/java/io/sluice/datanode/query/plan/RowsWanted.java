@@ -6,17 +6,19 @@ import io.sluice.datanode.query.profile.Profile;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.statement.GroupBy;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The rows that a query needs, with series instead of paths.
  *
  * @param columns of each row
  * @param calls the aggregates in columns and {@code having}; empty when rows are not grouped
- * @param where null for no condition
+ * @param where null for no condition. Held values use the conditions of {@code holding} instead.
  * @param having null for no condition
  * @param groupedBy expression by which consecutive rows are grouped; null for none
  * @param groups how rows are grouped; null when all rows are one group, or rows are not grouped
- * @param holding null without HOLD. It replaces {@code where}.
+ * @param holding null unless the query holds values or integrates
  */
 public record RowsWanted(
     List<Expression> columns,
@@ -40,6 +42,29 @@ public record RowsWanted(
             .distinct()
             .toList();
     return names.size() == 1 ? names.get(0) : null;
+  }
+
+  /** Returns the aggregates of the answer that hold values. */
+  Set<Expression> heldCalls() {
+    return calls.inputs().keySet().stream()
+        .filter(
+            shown ->
+                context.held()
+                    && calls.inputs().get(shown).stream()
+                        .anyMatch(call -> holding.aggregates().test(shown.with(call.arguments()))))
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns the same rows from stored points. */
+  RowsWanted stored() {
+    return new RowsWanted(
+        columns, calls, times, where, having, groups, groupedBy, holding, context.stored());
+  }
+
+  /** Returns other columns of the same aggregates in some groups, without HAVING. */
+  RowsWanted with(List<Expression> others, TimeRange range, GroupBy.Rows otherGroups) {
+    return new RowsWanted(
+        others, calls.usedBy(others), range, where, null, otherGroups, groupedBy, holding, context);
   }
 
   TimeBase timeBase() {

@@ -14,14 +14,14 @@ import io.sluice.storage.point.SamplingUpdate;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.read.RowBlocks;
-import io.sluice.storage.read.series.Panes;
-import io.sluice.storage.read.series.Statistic;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.apache.tsfile.read.common.block.TsBlock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +40,29 @@ public record SamplingDecider(ClusterRegions regions) {
     List<SelectedSeries.Found> undecided =
         series.stream().filter(one -> !one.series().sampling().isDecided()).toList();
     return decide(series, new GapSeries(regions, undecided), one -> true);
+  }
+
+  /**
+   * Decides which series are sent on change. Points cannot show that for the series of a client, so
+   * most of these are left as they are.
+   */
+  public List<SeriesInfo> decideOnChange(List<SelectedSeries.Found> series) throws StatusException {
+    Map<String, SelectedSeries.Found> byDevice = new HashMap<>();
+    for (SelectedSeries.Found one : series) {
+      if (!one.series().sampling().isDecided()) {
+        byDevice.putIfAbsent(one.series().device(), one);
+      }
+    }
+    if (byDevice.isEmpty()) {
+      return series.stream().map(SelectedSeries.Found::series).toList();
+    }
+    // The series of a device share their @online and @sequence, without which none records gaps.
+    var above = new GapSeries(regions, List.copyOf(byDevice.values()));
+    byDevice.values().removeIf(one -> above.of(one).online().isEmpty());
+    return decide(
+        series,
+        byDevice.isEmpty() ? above : new GapSeries(regions, series),
+        one -> one.series().sampling().isOnChange());
   }
 
   /** Like {@link #decide(List)}, but reads the points only of the {@code examined} series. */
@@ -79,18 +102,11 @@ public record SamplingDecider(ClusterRegions regions) {
   /** Counting uses rollups, whereas a sample of a rare series would open all its files. */
   private List<SelectedSeries.Found> withEnoughPoints(List<SelectedSeries.Found> series)
       throws StatusException {
-    if (series.isEmpty()) {
-      return series;
-    }
-    var plan = new ScanPlan(regions);
-    series.forEach(plan::place);
-    try (RowBlocks rows = plan.summarize(TimeRange.ALL, Panes.ONE, List.of(Statistic.COUNT))) {
-      TsBlock block = rows.next();
-      return series.stream()
-          .filter(one -> block != null && !block.getColumn(plan.place(one)).isNull(0))
-          .filter(one -> block.getColumn(plan.place(one)).getLong(0) >= IntervalSample.POINTS_MIN)
-          .toList();
-    }
+    List<Long> points = PointCounts.of(regions, series);
+    return IntStream.range(0, series.size())
+        .filter(i -> points.get(i) >= IntervalSample.POINTS_MIN)
+        .mapToObj(series::get)
+        .toList();
   }
 
   private Optional<Sampling> fromPoints(SelectedSeries.Found series) throws StatusException {

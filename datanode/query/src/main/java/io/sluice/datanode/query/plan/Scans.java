@@ -13,8 +13,10 @@ import io.sluice.datanode.query.profile.Profile;
 import io.sluice.datanode.query.scalar.Difference;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.sql.expression.Expression;
+import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.read.RowBlocks;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -53,6 +55,17 @@ final class Scans {
   /** Only for a query with HOLD. */
   HeldStates heldStates() {
     return new HeldStates(regions, wanted.holding().gaps(), wanted.context().hold());
+  }
+
+  /** Plans other rows of the same series. */
+  RowsPlan planOf(RowsWanted other) throws StatusException {
+    return new RowsPlan(other, regions, series);
+  }
+
+  /** Returns the last points of some series within a range. */
+  Map<SeriesKey, PointLookup.Row> latest(List<SelectedSeries.Found> some, TimeRange times)
+      throws StatusException {
+    return LatestPoints.of(regions, some, times);
   }
 
   Scan scan() {

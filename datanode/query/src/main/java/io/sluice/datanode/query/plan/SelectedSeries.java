@@ -33,8 +33,10 @@ public final class SelectedSeries {
   private final List<PathPattern> asked;
   private final List<Found> all;
 
-  /** Null unless the values of these series are held. */
+  /** Null unless the query holds or integrates values. */
   private final GapSeries gaps;
+
+  private final boolean held;
 
   private final Map<String, Found> byPath = new HashMap<>();
   private final Map<String, List<Found>> byDevice = new HashMap<>();
@@ -64,8 +66,13 @@ public final class SelectedSeries {
   }
 
   private SelectedSeries(
-      ClusterRegions regions, List<PathPattern> asked, List<Found> all, GapSeries gaps) {
+      ClusterRegions regions,
+      List<PathPattern> asked,
+      List<Found> all,
+      GapSeries gaps,
+      boolean held) {
     this.gaps = gaps;
+    this.held = held;
     this.regions = regions;
     this.asked = asked;
     this.all = all;
@@ -89,12 +96,33 @@ public final class SelectedSeries {
     boolean reorder =
         order == ColumnOrder.IOTDB && patterns.stream().anyMatch(PathPattern::hasWildcard);
     return new SelectedSeries(
-        regions, List.copyOf(patterns), reorder ? WildcardOrder.of(found) : found, null);
+        regions,
+        List.copyOf(patterns),
+        reorder ? WildcardOrder.of(found) : found,
+        null,
+        /* held= */ false);
+  }
+
+  /** Returns these series with other samplings, which are in the order of {@link #all}. */
+  public SelectedSeries with(List<SeriesInfo> decided) {
+    List<Found> changed = new ArrayList<>();
+    boolean differs = false;
+    for (Found one : all) {
+      SeriesInfo series = decided.get(changed.size());
+      differs |= !series.sampling().equals(one.series().sampling());
+      changed.add(new Found(series, one.database(), one.region()));
+    }
+    return differs ? only(changed) : this;
+  }
+
+  /** Returns these series with their {@link #gaps}, which are found in unrestricted regions. */
+  public SelectedSeries withGapsIn(ClusterRegions unrestricted) throws StatusException {
+    return new SelectedSeries(regions, asked, all, new GapSeries(unrestricted, all), held);
   }
 
   /**
-   * Returns these series for a query with HOLD. A wildcard then matches the series that record gaps
-   * only if it has their {@code @}.
+   * Returns these series for a query that holds values. A wildcard then matches the series that
+   * record gaps only if it has their {@code @}.
    *
    * @param unrestricted the same regions, regardless of the user's privileges
    */
@@ -106,7 +134,21 @@ public final class SelectedSeries {
                     !Quality.isReserved(one.key().measurement())
                         || asked.stream().anyMatch(pattern -> selectsHeld(pattern, one)))
             .toList();
-    return new SelectedSeries(regions, asked, values, new GapSeries(unrestricted, values));
+    GapSeries found = gaps == null ? new GapSeries(unrestricted, values) : gaps;
+    return new SelectedSeries(regions, asked, values, found, /* held= */ true);
+  }
+
+  /** Returns whether the query holds the values of any of these series. */
+  public boolean isHeld() {
+    return held;
+  }
+
+  /**
+   * Returns whether other series record when one is unknown. That is false without {@link #gaps}.
+   */
+  public boolean hasGapSeries(Found one) {
+    return gaps != null
+        && (gaps.of(one).scanned().findAny().isPresent() || gaps.of(one).sequence().isPresent());
   }
 
   private static boolean selectsHeld(PathPattern pattern, Found one) {
@@ -140,17 +182,17 @@ public final class SelectedSeries {
 
   /** Returns a part of these series, which must be in the order of {@link #all}. */
   public SelectedSeries only(List<Found> part) {
-    return new SelectedSeries(regions, asked, part, gaps);
+    return new SelectedSeries(regions, asked, part, gaps, held);
   }
 
-  /** Only for a query with HOLD. */
+  /** Null unless the query holds or integrates values. */
   public GapSeries gaps() {
     return gaps;
   }
 
   /** Returns some of these series, and those that record their gaps if their values are held. */
   public List<Found> withGaps(List<Found> some) {
-    if (gaps == null) {
+    if (!held) {
       return some;
     }
     Map<SeriesKey, Found> read = new LinkedHashMap<>();
@@ -166,7 +208,7 @@ public final class SelectedSeries {
   /** Returns one of {@link #withGaps}, or null. An expression must not name it. */
   public Found source(SeriesKey key) {
     Found own = at(key.path());
-    return own == null && gaps != null ? gaps.at(key.path()) : own;
+    return own == null && held ? gaps.at(key.path()) : own;
   }
 
   /** Divides items into lists of limited size whose series are in one region. */
@@ -215,7 +257,7 @@ public final class SelectedSeries {
             ? byDevice.getOrDefault(String.join(".", fixed), List.of())
             : all;
     return candidates.stream()
-        .filter(one -> gaps == null ? one.series().matchedBy(pattern) : selectsHeld(pattern, one));
+        .filter(one -> held ? selectsHeld(pattern, one) : one.series().matchedBy(pattern));
   }
 
   /** The matches of all patterns, pattern by pattern; a series that several match is repeated. */

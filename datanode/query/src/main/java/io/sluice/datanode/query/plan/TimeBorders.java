@@ -47,7 +47,7 @@ final class TimeBorders implements LongUnaryOperator {
     } else if (expression instanceof Expression.Time) {
       throw new StatusException(
           StatusCode.SEMANTIC_ERROR,
-          "With HOLD, conditions and aggregates cannot compute with time. Compare it with constants, or use hour_of_day(time) or day_of_week(time).");
+          "With HOLD, conditions and aggregates cannot compute with time. Compare it with constants, or use hour_of_day(time) or day_of_week(time). RAW reads the stored points.");
     } else {
       for (Expression part : expression.parts()) {
         add(part);

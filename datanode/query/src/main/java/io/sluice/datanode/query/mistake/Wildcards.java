@@ -1,4 +1,4 @@
-package io.sluice.datanode.query.note;
+package io.sluice.datanode.query.mistake;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.datanode.query.Paths;
@@ -16,15 +16,17 @@ record Wildcards(CheckedQuery query) {
   private static final String ADVICE =
       "Put the wildcard into FROM, and add ALIGN BY DEVICE or HOLD.";
 
-  Optional<Doubt> check() {
+  Optional<Mistake> check() {
     Select select = query.select();
-    if (select.hasHold() || query.series().all().isEmpty()) {
-      return Optional.empty();
-    }
     // The groups of LEVEL and TAGS make one value of each aggregate.
     boolean grouped = !select.groupBy().levels().isEmpty() || !select.groupBy().tags().isEmpty();
+    Optional<Mistake> inHaving =
+        grouped ? Optional.empty() : inCondition("HAVING", select.having());
+    if (query.series().isHeld()) {
+      return inHaving;
+    }
     return inCondition("WHERE", select.where())
-        .or(() -> grouped ? Optional.empty() : inCondition("HAVING", select.having()))
+        .or(() -> inHaving)
         .or(
             () ->
                 query
@@ -39,23 +41,38 @@ record Wildcards(CheckedQuery query) {
                     .findFirst());
   }
 
-  private Optional<Doubt> inCondition(String clause, Expression condition) {
-    List<List<String>> prefixes = query.prefixesOf(query.series().all().get(0));
+  private Optional<Mistake> inCondition(String clause, Expression condition) {
     return Paths.in(condition)
-        .filter(path -> query.seriesOf(prefixes, path).limit(2).count() > 1)
+        .filter(this::matchesSeveral)
         .findFirst()
         .map(
             path ->
-                doubt(
-                    "%s in %s matches %d series, and a row is kept only if the condition is true for all of them at once."
+                mistake(
+                    "%s in %s %s several series, and a row would be kept only if the condition were true for all of them at once."
                         .formatted(
                             ExpressionText.of(path),
                             clause,
-                            query.seriesOf(prefixes, path).count()),
+                            query.continuous() ? "can match" : "matches"),
                     List.of(path)));
   }
 
-  private Optional<Doubt> inProduct(Expression expression) {
+  /** With ALIGN BY DEVICE, only the series of one device count together. */
+  private boolean matchesSeveral(Expression.Path path) {
+    boolean hasWildcard = PathPattern.of(path.nodes()).hasWildcard();
+    if (!query.select().byDevice() || Paths.isFull(path.nodes())) {
+      return query.seriesOf(path).limit(2).count() > 1
+          || hasSeveralDevices(path)
+          || (query.continuous() && hasWildcard);
+    }
+    return hasWildcard
+        && (query.continuous()
+            || query.series().all().stream()
+                .map(query::prefixesOf)
+                .distinct()
+                .anyMatch(device -> query.seriesOf(device, path).limit(2).count() > 1));
+  }
+
+  private Optional<Mistake> inProduct(Expression expression) {
     List<Expression.Path> paths = Paths.in(expression).toList();
     List<Expression.Path> several =
         paths.size() < 2 ? paths : paths.stream().filter(this::hasSeveralDevices).limit(2).toList();
@@ -63,26 +80,34 @@ record Wildcards(CheckedQuery query) {
       return Optional.empty();
     }
     return Optional.of(
-        doubt(
-            "The query combines %s of each device with %s of every device."
+        mistake(
+            "The query would combine %s of each device with %s of every device."
                 .formatted(ExpressionText.of(several.get(0)), ExpressionText.of(several.get(1))),
             several));
   }
 
+  /** A continuous query also reads the devices that are created later. */
   private boolean hasSeveralDevices(Expression.Path path) {
+    if (query.continuous()
+        && Paths.patterns(query.select().prefixes(), path).stream()
+            .map(pattern -> pattern.nodes().subList(0, pattern.nodes().size() - 1))
+            .anyMatch(device -> PathPattern.of(device).hasWildcard())) {
+      return true;
+    }
     return query.seriesOf(path).map(one -> one.series().device()).distinct().limit(2).count() > 1;
   }
 
   /** ALIGN BY DEVICE and HOLD separate only the matches of FROM. */
-  private Doubt doubt(String problem, List<Expression.Path> paths) {
-    if (!hasSeveralDevices(paths.get(0))) {
-      return new Doubt(
+  private Mistake mistake(String problem, List<Expression.Path> paths) {
+    if (!hasSeveralDevices(paths.get(0))
+        || (query.select().byDevice() && !Paths.isFull(paths.get(0).nodes()))) {
+      return new Mistake(
           problem,
           "If one of them is enough, name each, and join the conditions with OR.",
           List.of());
     }
     boolean inFrom = paths.stream().noneMatch(path -> PathPattern.of(path.nodes()).hasWildcard());
-    return new Doubt(
+    return new Mistake(
         problem, ADVICE, inFrom ? List.of(QueryText::byDevice, QueryText::held) : List.of());
   }
 }

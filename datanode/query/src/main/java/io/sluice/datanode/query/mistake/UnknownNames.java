@@ -1,4 +1,4 @@
-package io.sluice.datanode.query.note;
+package io.sluice.datanode.query.mistake;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
@@ -17,7 +17,7 @@ import org.apache.tsfile.enums.TSDataType;
 
 /** Finds a name in WHERE that matches no series. */
 record UnknownNames(CheckedQuery query) {
-  Optional<Doubt> check() throws StatusException {
+  Optional<Mistake> check() throws StatusException {
     Select select = query.select();
     Optional<Expression.Path> unknown =
         Paths.in(select.where()).filter(path -> !exists(path)).findFirst();
@@ -25,12 +25,12 @@ record UnknownNames(CheckedQuery query) {
       return Optional.empty();
     }
     String name = ExpressionText.of(unknown.get());
-    String problem = name + " in WHERE matches no series, so it is null in every row.";
+    String problem = name + " in WHERE matches no series.";
     for (int i = 0; i < select.columns().size(); i++) {
       int column = i;
       if (name.replace("`", "").equals(select.columns().get(i).alias())) {
         return Optional.of(
-            new Doubt(
+            new Mistake(
                 problem + " WHERE cannot use the name of a column.",
                 "Use HAVING for an aggregate.",
                 List.of(text -> text.withInWhere(name, text.operand(column)))));
@@ -38,7 +38,7 @@ record UnknownNames(CheckedQuery query) {
     }
     Optional<String> meant = inOtherCase(unknown.get());
     return Optional.of(
-        new Doubt(
+        new Mistake(
             problem + (meant.isPresent() ? " Names are case-sensitive." : ""),
             "SHOW TIMESERIES "
                 + SqlParser.spelling(select.prefixes().get(0))
