@@ -30,10 +30,13 @@ final class HeldClauses {
   /** The obstacle that concerns all terms. */
   private final Optional<String> ofClauses;
 
+  private final Optional<String> ofQuery;
+
   HeldClauses(Select select) {
     this.select = select;
     this.aggregated = select.columns().stream().anyMatch(one -> AggregateCalls.in(one.value()));
     this.ofClauses = inFill().or(this::inGroups).or(this::inWildcards).or(this::inColumns);
+    this.ofQuery = ofClauses.or(() -> inCalls(select.expressions()));
   }
 
   /** Refuses what does not fit the clause HOLD or RAW. */
@@ -65,7 +68,7 @@ final class HeldClauses {
 
   /** Returns why the whole query cannot hold values. */
   Optional<String> obstacle() {
-    return ofClauses.or(() -> inCalls(select.expressions()));
+    return ofQuery;
   }
 
   /** Returns why one aggregate cannot hold values. */

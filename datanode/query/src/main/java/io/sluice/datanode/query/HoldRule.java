@@ -2,21 +2,16 @@ package io.sluice.datanode.query;
 
 import io.sluice.common.time.Sampling;
 import io.sluice.common.value.Quality;
+import io.sluice.datanode.query.aggregate.CountTime;
 import io.sluice.datanode.query.aggregate.Integrals;
-import io.sluice.datanode.query.plan.AggregateCalls;
 import io.sluice.datanode.query.plan.SelectedSeries;
-import io.sluice.datanode.query.scalar.ScalarFunctions;
 import io.sluice.sql.expression.Expression;
-import io.sluice.sql.statement.Fill;
 import io.sluice.sql.statement.GroupBy;
 import io.sluice.sql.statement.Select;
-import io.sluice.sql.statement.SortKey;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -24,39 +19,11 @@ import org.apache.tsfile.enums.TSDataType;
 
 /**
  * Decides which parts of a query without HOLD and RAW hold their values (ADR 132). It looks only at
- * the statement and the schema. A <em>term</em> is an aggregate, or a column of a query without
- * aggregates. Not thread-safe.
+ * the statement and the schema. Not thread-safe.
  */
 public final class HoldRule {
-  /** These weigh values, so the stored points of a series that is sent on change mislead them. */
-  private static final Set<String> WEIGHING =
-      Set.of(
-          "avg",
-          "median",
-          "mode",
-          "percentile",
-          "stddev",
-          "stddev_pop",
-          "stddev_samp",
-          "sum",
-          "time_duration",
-          "time_integral",
-          "time_weighted_avg",
-          "var_pop",
-          "var_samp",
-          "variance");
-
-  /** These return true values of the stored points too, but miss the one at a window's start. */
-  private static final Set<String> SELECTING =
-      Set.of(
-          "counter_increase",
-          "extreme",
-          "first_value",
-          "last_value",
-          "max_by",
-          "max_value",
-          "min_by",
-          "min_value");
+  private static final String ON_CHANGE = "is sent on change";
+  private static final String BY_MESSAGE = "has the timestamps of its MQTT messages";
 
   private final Select select;
   private final SelectedSeries series;
@@ -66,6 +33,9 @@ public final class HoldRule {
 
   /** The series of each path in WHERE and GROUP BY. */
   private final List<List<SelectedSeries.Found>> conditions;
+
+  /** Whether the conditions are the same for all matches of FROM. */
+  private final boolean sharesConditions;
 
   private final boolean deepDevices;
 
@@ -109,37 +79,14 @@ public final class HoldRule {
                 : leaf instanceof Expression.Path path
                     ? byPath.computeIfAbsent(path, this::matching)
                     : List.of();
-    this.conditions = conditions.flatMap(this::inputs).toList();
-  }
-
-  /** Returns whether the sampling can change the result of a query. */
-  static boolean applies(Select select) {
-    return fills(select)
-        || select.groupBy().value() != null
-        || terms(select)
-            .anyMatch(
-                term ->
-                    WEIGHING.contains(functionOf(term))
-                        || SELECTING.contains(functionOf(term))
-                        || needsHeldValues(select, term)
-                        || Stream.concat(Paths.in(term), Paths.in(select.where()))
-                                .distinct()
-                                .count()
-                            > 1);
-  }
-
-  /** Returns the terms of a query. */
-  public static Stream<Expression> terms(Select select) {
-    List<Expression> all =
-        Stream.of(
-                select.columns().stream().map(Select.Column::value),
-                Stream.ofNullable(select.having()),
-                select.orderBy().stream().map(SortKey::value))
-            .flatMap(clause -> clause)
-            .toList();
-    return all.stream().anyMatch(AggregateCalls::in)
-        ? all.stream().flatMap(Expression::flatten).filter(AggregateCalls::is)
-        : all.stream();
+    List<Expression> given = conditions.toList();
+    this.conditions = given.stream().flatMap(this::inputs).toList();
+    this.sharesConditions =
+        select.byDevice()
+            || given.stream()
+                .flatMap(Expression::flatten)
+                .map(lookup)
+                .allMatch(all -> all.size() < 2);
   }
 
   private List<SelectedSeries.Found> matching(Expression.Path path) {
@@ -161,12 +108,13 @@ public final class HoldRule {
 
   /** Returns whether the query holds any value. */
   boolean holdsAny() {
-    return holdsAny(terms(select));
+    return holdsAny(Term.allOf(select).map(Term::value));
   }
 
   /** The same for the columns of one device. */
   boolean holdsAny(Stream<Expression> terms) {
-    return terms.anyMatch(term -> demandOf(term).isPresent() && obstacleTo(term).isEmpty());
+    return terms.anyMatch(
+        term -> demandOf(new Term(select, term)).isPresent() && obstacleTo(term).isEmpty());
   }
 
   /** Returns whether a term of a query that holds any value does so. */
@@ -176,17 +124,17 @@ public final class HoldRule {
 
   /** Returns why the query needs held values but cannot have them, if that is so. */
   public static Optional<String> refusal(Select select, SelectedSeries series) {
-    if (!select.isAutomatic() || !applies(select)) {
+    if (!select.isAutomatic() || Term.allOf(select).noneMatch(Term::dependsOnSampling)) {
       return Optional.empty();
     }
     var rule = new HoldRule(select, series);
-    return terms(select).flatMap(term -> rule.refusalOf(term).stream()).findFirst();
+    return Term.allOf(select).flatMap(term -> rule.refusalOf(term).stream()).findFirst();
   }
 
-  private Optional<String> refusalOf(Expression term) {
+  private Optional<String> refusalOf(Term term) {
     return demandOf(term)
         .filter(Demand::required)
-        .flatMap(demand -> obstacleTo(term).map(why -> demand.reason() + " " + why));
+        .flatMap(demand -> obstacleTo(term.value()).map(why -> demand.reason() + " " + why));
   }
 
   /**
@@ -198,70 +146,48 @@ public final class HoldRule {
     return clauses.isAggregated()
         && (rows == null || rows instanceof GroupBy.Windows)
         && (select.where() == null || select.groupBy().tags().isEmpty())
-        && (select.byDevice() || conditions.stream().allMatch(all -> all.size() == 1));
+        && sharesConditions;
   }
 
   private Optional<String> obstacleTo(Expression term) {
     return decidesEachTerm() ? clauses.obstacleTo(term) : clauses.obstacle();
   }
 
-  private Optional<Demand> demandOf(Expression term) {
-    if (needsHeldValues(select, term)) {
+  private Optional<Demand> demandOf(Term term) {
+    if (term.needsHeldValues()) {
       return Optional.of(new Demand(/* required= */ true, "The query needs held values."));
     }
     List<List<SelectedSeries.Found>> inputs =
-        Stream.concat(inputs(term), conditions.stream()).toList();
+        Stream.concat(inputs(term.value()), conditions.stream()).toList();
     Optional<SelectedSeries.Found> changing = first(inputs, one -> samplingOf(one).isOnChange());
     Optional<SelectedSeries.Found> published = first(inputs, HoldRule::isPublished);
-    String function = functionOf(term);
     boolean combines =
-        !(function.equals("count_time") && conditions.isEmpty())
+        !(CountTime.is(term.value()) && conditions.isEmpty())
             && inputs.stream().skip(1).anyMatch(one -> !one.equals(inputs.get(0)));
-    if (combines && changing.or(() -> published).isPresent()) {
-      return demand(
-          /* required= */ true,
-          changing.or(() -> published),
-          changing.isPresent() ? "is sent on change" : "has the timestamps of its MQTT messages");
-    } else if (relatesPoints(term) || relatesPoints(select.where())) {
+    if (changing.isPresent() && (combines || term.groupsPeriods())) {
+      return demand(/* required= */ true, changing, ON_CHANGE);
+    } else if (published.isPresent() && combines) {
+      return demand(/* required= */ true, published, BY_MESSAGE);
+    } else if (term.relatesPoints()) {
       return Optional.empty();
-    } else if (changing.isPresent()) {
-      return ofChanges(function, inputs, changing);
-    } else if (published.isPresent()
-        && (Integrals.is(term) || function.equals("counter_increase"))) {
-      return demand(/* required= */ false, published, "is unknown after missing readings");
+    } else if (changing.isPresent() && (term.weighs() || term.isFilled())) {
+      // The node's own decision refuses nothing here, because MQTT messages can also be events.
+      Optional<SelectedSeries.Found> declared = first(inputs, HoldRule::isDeclaredOnChange);
+      return demand(declared.isPresent(), declared.or(() -> changing), ON_CHANGE);
+    } else if (changing.isPresent() && term.selects()) {
+      return demand(/* required= */ false, changing, ON_CHANGE);
+    } else if (published.isPresent() && term.spansPoints()) {
+      return demand(/* required= */ false, published, BY_MESSAGE);
     }
-    return Integrals.hasSteps(term, this::isBoolean) ? ofSteps(term) : Optional.empty();
-  }
-
-  /** The node's own decision refuses nothing here, because MQTT messages can also be events. */
-  private Optional<Demand> ofChanges(
-      String function,
-      List<List<SelectedSeries.Found>> inputs,
-      Optional<SelectedSeries.Found> changing) {
-    String cause = "is sent on change";
-    if (select.groupBy().value() != null && !(select.groupBy().rows() instanceof GroupBy.Count)) {
-      return demand(/* required= */ true, changing, cause);
-    }
-    boolean filled = fills(select) && (function.isEmpty() || SELECTING.contains(function));
-    if (!filled && !WEIGHING.contains(function)) {
-      return demand(
-          /* required= */ false, changing.filter(one -> SELECTING.contains(function)), cause);
-    }
-    Optional<SelectedSeries.Found> declared =
-        first(
-            inputs,
-            one -> samplingOf(one).isOnChange() && samplingOf(one).setBy() != Sampling.SetBy.MQTT);
-    return demand(declared.isPresent(), declared.or(() -> changing), cause);
-  }
-
-  /** Steps of stored points are held values, except that they bridge gaps and rejected states. */
-  private Optional<Demand> ofSteps(Expression integral) {
-    return bridged(integral).map(reason -> new Demand(/* required= */ true, reason));
+    // Steps of stored points are held values, except for the time that they bridge.
+    return Integrals.hasSteps(term.value(), this::isBoolean)
+        ? bridged(term.value()).map(reason -> new Demand(/* required= */ true, reason))
+        : Optional.empty();
   }
 
   /** Returns which time a linear integral of stored points would count although it must not. */
   public static Optional<String> bridgedByLines(Select select, SelectedSeries series) {
-    List<Expression> integrals = terms(select).filter(Integrals::is).toList();
+    List<Expression> integrals = Term.allOf(select).map(Term::value).filter(Integrals::is).toList();
     if (integrals.isEmpty()) {
       return Optional.empty();
     }
@@ -318,42 +244,12 @@ public final class HoldRule {
     return one.series().sampling();
   }
 
+  private static boolean isDeclaredOnChange(SelectedSeries.Found one) {
+    return samplingOf(one).isOnChange() && samplingOf(one).setBy() != Sampling.SetBy.MQTT;
+  }
+
   private static boolean isPublished(SelectedSeries.Found one) {
     Sampling.SetBy setBy = samplingOf(one).setBy();
     return setBy == Sampling.SetBy.MQTT || setBy == Sampling.SetBy.RULE;
-  }
-
-  private static boolean fills(Select select) {
-    return select.fill() != null && !(select.fill() instanceof Fill.With);
-  }
-
-  private static boolean needsHeldValues(Select select, Expression term) {
-    return Stream.of(term, select.where(), select.groupBy().value())
-            .flatMap(HeldClauses::callsOfHeldValues)
-            .findAny()
-            .isPresent()
-        || (select.groupBy().rows() instanceof GroupBy.Condition given && given.listsPeriods());
-  }
-
-  /** Returns whether an expression, which may be null, has a function such as {@code diff}. */
-  private static boolean relatesPoints(Expression expression) {
-    return Expression.flatten(expression)
-        .anyMatch(
-            part ->
-                part instanceof Expression.Call call
-                    && !AggregateCalls.is(call)
-                    && ScalarFunctions.needsOtherRows(call.name()));
-  }
-
-  /**
-   * Returns the name of a built-in aggregate in lower case, a question mark for another, or else an
-   * empty text.
-   */
-  private static String functionOf(Expression term) {
-    if (!AggregateCalls.is(term)) {
-      return "";
-    }
-    Expression call = term instanceof Expression.DefaultCall builtIn ? builtIn.call() : term;
-    return call instanceof Expression.Call named ? named.name().toLowerCase(Locale.ROOT) : "?";
   }
 }

@@ -137,12 +137,12 @@ public final class Queries {
       return given.hasHold() ? held(series) : series;
     }
     Select select = resolved(given);
-    if (!HoldRule.applies(select)) {
+    if (Term.allOf(select).noneMatch(Term::dependsOnSampling)) {
       return series;
     }
     var decider = new SamplingDecider(unrestricted);
     series = series.with(decider.decideOnChange(series.all()));
-    if (HoldRule.terms(select).anyMatch(Integrals::is)) {
+    if (Term.allOf(select).map(Term::value).anyMatch(Integrals::is)) {
       series = series.withGapsIn(unrestricted);
     }
     // The interval of a sampled series limits how long it holds.

@@ -36,6 +36,8 @@ class AutomaticHoldTest {
     set("root.s.plc", Sampling.onChange(Sampling.SetBy.COLLECTOR));
     set("root.s.event", Sampling.undecided(Sampling.SetBy.MQTT));
     set("root.s.timer", Sampling.sampled(Duration.ofSeconds(4), Sampling.SetBy.MQTT));
+    cluster.execute("insert into root.s.plc(time, kw@quality) values (0, 192)");
+    cluster.execute("insert into root.s.event(time, kw@quality) values (0, 192), (4000, 64)");
     cluster.execute("insert into root.old.plc.pump(time, kw) values (0, 10), (4000, 40)");
     cluster.execute("insert into root.old.plc(time, @sequence) values (4999, 1)");
   }
@@ -76,6 +78,7 @@ class AutomaticHoldTest {
           count(kw) from root.s.timer where running; 2 / 0
           time_integral(kw) from root.s.client where root.s.plc.running; 69.99 / 20.0
           time_integral(kw) from root.s.plc, root.s.event where running; 69.99,69.99 / 20.0,20.0
+          count(kw), avg(kw) from root.s.plc, root.s.event where kw@quality = 192; 3,1,14.0,10.0 / 1,0,17.0,null
           coverage(kw) from root.old.plc.pump; 1.0 / 0.0
           max_value(total(plc.kw, event.kw)) from root.s; 80.0 / 40.0
           """)

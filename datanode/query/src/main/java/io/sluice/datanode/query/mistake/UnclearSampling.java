@@ -4,6 +4,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.value.Quality;
 import io.sluice.datanode.query.HoldRule;
 import io.sluice.datanode.query.Paths;
+import io.sluice.datanode.query.Term;
 import io.sluice.datanode.query.aggregate.CountTime;
 import io.sluice.datanode.query.plan.AggregateCalls;
 import io.sluice.datanode.query.plan.PointCounts;
@@ -38,7 +39,12 @@ record UnclearSampling(CheckedQuery query) {
     Optional<String> problem = HoldRule.bridgedByLines(select, query.series());
     if (!query.series().isHeld()) {
       for (Expression aggregate :
-          HoldRule.terms(select).filter(AggregateCalls::is).limit(AGGREGATES_MAX).toList()) {
+          Term.allOf(select)
+              .filter(Term::hasSeveralPaths)
+              .map(Term::value)
+              .filter(AggregateCalls::is)
+              .limit(AGGREGATES_MAX)
+              .toList()) {
         problem = problem.isPresent() ? problem : withRarePoints(aggregate);
       }
     }
@@ -50,10 +56,8 @@ record UnclearSampling(CheckedQuery query) {
    * timestamps of a series that is sampled at an interval. The first device stands for the others.
    */
   private Optional<String> withRarePoints(Expression aggregate) throws StatusException {
-    boolean combines =
-        Stream.of(aggregate, query.select().where()).flatMap(Paths::in).distinct().count() > 1;
     Optional<SelectedSeries.Found> first =
-        combines ? query.seriesOf(Stream.of(aggregate), 1).stream().findFirst() : Optional.empty();
+        query.seriesOf(Stream.of(aggregate), 1).stream().findFirst();
     if (first.isEmpty() || CountTime.is(aggregate)) {
       return Optional.empty();
     }

@@ -61,7 +61,7 @@ public record ExportPlan(Select select, SelectedSeries series, ClusterRegions un
     SelectedSeries.reserveColumns(all.size());
     StatementResult.Rows rows = select.byDevice() ? byDevice(all, plain.columns()) : byTime(all);
     plain.blocks().close();
-    return rows.withNote(plain.note());
+    return rows;
   }
 
   private boolean isWholeRange() {

@@ -71,7 +71,12 @@ public final class UserCalls {
       throws StatusException {
     UserCall bound = transformCall(call, arguments.stream().map(ColumnExpression::type).toList());
     UserMapping mapping = UserMapping.of(bound, bound.startTransform(timeBase().zone()));
-    if (mapping == null) {
+    if (mapping == null && context.held()) {
+      throw new StatusException(
+          StatusCode.SEMANTIC_ERROR,
+          call.name()
+              + " processes a whole series of points, which held values are not. Use RAW after FROM.");
+    } else if (mapping == null) {
       throw ScalarFunctions.ofWholeSeries(call.name());
     }
     return mapping.over(arguments);
