@@ -155,8 +155,9 @@ public final class RegionFeed implements Feed {
     this.changesets = new OpenChangesets(pipe, region, terms, loop, clock, this::step, this::post);
     this.restriction = new FeedRestriction(terms);
     this.advances = new AdvanceSignal(loop, this::step);
-    newReceivers().ifPresent(this::post);
     this.state = core.state();
+    // The loop can take this event at once, so everything that a step uses must be set.
+    newReceivers().ifPresent(this::post);
     this.nextTick = loop.schedule(this::tick, TICK_MS, TimeUnit.MILLISECONDS);
   }
 
