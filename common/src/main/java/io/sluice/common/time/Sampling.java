@@ -134,11 +134,13 @@ public record Sampling(Mode mode, long intervalNs, SetBy setBy) {
 
   /**
    * Returns whether this sampling changes what the node or an earlier source has set. The node
-   * decides only once, but the setting of an MQTT rule ends with that rule.
+   * decides only once, except that an MQTT series can still turn out to be sent on change. The
+   * setting of an MQTT rule ends with that rule.
    */
   public boolean replaces(Sampling current) {
     boolean ruleRemoved = setBy == SetBy.MQTT && !isDecided() && current.setBy == SetBy.RULE;
-    return setBy.isAutomatic() ? outranks(current) || ruleRemoved : !equals(current);
+    boolean corrected = equals(onChange(SetBy.MQTT)) && current.setBy == setBy && !equals(current);
+    return setBy.isAutomatic() ? outranks(current) || ruleRemoved || corrected : !equals(current);
   }
 
   /** Returns the interval in the largest unit that divides it, such as {@code 90s}, or null. */

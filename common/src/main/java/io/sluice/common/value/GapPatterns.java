@@ -13,7 +13,7 @@ public final class GapPatterns {
 
   /**
    * Returns what must be added to some patterns, so that they also match the qualities of their
-   * series, and each {@code @online} and {@code @sequence} at and above their possible devices.
+   * series, and those of {@link Quality#OF_SOURCES} at and above their possible devices.
    */
   public static List<PathPattern> of(List<PathPattern> patterns) {
     Set<PathPattern> added = new LinkedHashSet<>();
@@ -33,9 +33,10 @@ public final class GapPatterns {
     return name.endsWith("*") ? pattern : pattern.sibling(Quality.measurementOf(name));
   }
 
-  private static Stream<PathPattern> sourcesOf(PathPattern pattern) {
+  /** Returns the patterns of {@link Quality#OF_SOURCES} at and above the devices of a pattern. */
+  public static Stream<PathPattern> sourcesOf(PathPattern pattern) {
     return IntStream.range(2, pattern.nodes().size())
         .mapToObj(size -> PathPattern.of(pattern.nodes().subList(0, size)))
-        .flatMap(level -> Stream.of(level.child(Quality.ONLINE), level.child(Quality.SEQUENCE)));
+        .flatMap(level -> Quality.OF_SOURCES.stream().map(level::child));
   }
 }

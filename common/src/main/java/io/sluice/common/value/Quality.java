@@ -13,6 +13,12 @@ public final class Quality {
   /** The name of the series whose last point says how far a collector has come. */
   public static final String SEQUENCE = "@sequence";
 
+  /** The name of the series whose bad qualities end all values at and below its device. */
+  public static final String SHARED = "@quality";
+
+  /** The names of the series that describe all series at and below their device. */
+  public static final List<String> OF_SOURCES = List.of(ONLINE, SEQUENCE, SHARED);
+
   /** Follows the name of a series in the name of its qualities. */
   public static final String SUFFIX = "@quality";
 
@@ -78,7 +84,7 @@ public final class Quality {
 
   /** Returns whether a measurement describes all series at and below its device. */
   public static boolean isOfSource(String measurement) {
-    return measurement.equals(ONLINE) || measurement.equals(SEQUENCE);
+    return OF_SOURCES.contains(measurement);
   }
 
   /** Returns whether a measurement is one of these series. */
@@ -103,6 +109,11 @@ public final class Quality {
     List<String> nodes = PathPattern.split(device);
     return IntStream.iterate(nodes.size(), size -> size > 1, size -> size - 1)
         .mapToObj(size -> String.join(".", nodes.subList(0, size)) + "." + measurement);
+  }
+
+  /** Returns the paths at which a {@link #SHARED} quality applies to a series. */
+  public static Stream<String> sharedBy(String device, String measurement) {
+    return isReserved(measurement) ? Stream.empty() : pathsAbove(device, SHARED);
   }
 
   /** Returns whether a value is unknown with a quality. */

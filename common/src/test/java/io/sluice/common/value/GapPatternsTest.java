@@ -29,7 +29,9 @@ class GapPatternsTest {
     assertThat(selected("root.a.**.*kw"))
         .accepts("root.a.b.c.max_kw@quality", "root.a.b.c.@online", "root.a.@online")
         .rejects("root.a.b.c.kwh@quality", "root.b.c.@online");
-    assertThat(selected("root.a.b.**")).accepts("root.a.@online").rejects("root.a.kw@quality");
+    assertThat(selected("root.a.b.**"))
+        .accepts("root.a.@online", "root.a.@quality")
+        .rejects("root.a.kw@quality");
     assertThat(selected("root.a.`k * w`")).accepts("root.a.`k * w@quality`");
     assertThat(selected("root.a.`12`")).accepts("root.a.12@quality");
   }
@@ -43,7 +45,7 @@ class GapPatternsTest {
 
   @Test
   void aFrameNamesTheAddedSeriesOnlyIfTheyFit() {
-    assertThat(selection("root.a.kw").patternsForFrame()).hasSize(4);
+    assertThat(selection("root.a.kw").patternsForFrame()).hasSize(5);
     List<PathPattern> many =
         IntStream.range(0, 600).mapToObj(i -> PathPattern.parse("root.a.s" + i)).toList();
     assertThat(new PipeSelection(many, TimeRange.ALL).withGaps().patternsForFrame())

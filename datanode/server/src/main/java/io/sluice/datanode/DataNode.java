@@ -49,6 +49,7 @@ import io.sluice.datanode.join.OwnCluster;
 import io.sluice.datanode.lineprotocol.LineWriter;
 import io.sluice.datanode.management.ManagementAgent;
 import io.sluice.datanode.membership.MetadataVersionWatch;
+import io.sluice.datanode.mqtt.outage.Outages;
 import io.sluice.datanode.pipe.ExpiredFiles;
 import io.sluice.datanode.pipe.PipeService;
 import io.sluice.datanode.pipe.ProcessReporter;
@@ -92,6 +93,7 @@ import org.slf4j.LoggerFactory;
 public final class DataNode implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DataNode.class);
   private static final int ELECTIONS_AT_ONCE = 8;
+  private static final long DOWNTIME_WAIT_MS = 10_000;
   private static final long READINGS_MS = 1_000;
   private static final long LOGIN_FILES_MS = 1_000;
   private static final long WATCH_SCOPES_MS = 5_000;
@@ -163,6 +165,15 @@ public final class DataNode implements AutoCloseable {
                 node.settings.folder(Parameters.DN_SYSTEM_DIR).resolve("restarts"), node.clock));
     // In a loop of restarts, the first heartbeat may be the only one.
     problems.set(ProblemCode.RESTARTING, restarts.check());
+    var outages =
+        new Outages(
+            regions.all,
+            node.settings.folder(Parameters.DN_SYSTEM_DIR),
+            node.clock,
+            WallClock.SYSTEM);
+    resources.addLane("mqtt-outages").repeat(0, Outages.STEP_INTERVAL_MS, outages::step);
+    // Neither a query nor the heartbeat of a pipe may count the downtime as known.
+    outages.awaitDowntime(DOWNTIME_WAIT_MS);
     PipeService pipes = startPipes(senders);
     UnknownRegions unknown =
         resources.add(new UnknownRegions(regions.host::all, cluster.catalog::index));
@@ -216,7 +227,14 @@ public final class DataNode implements AutoCloseable {
                 node.settings.get(MqttParameters.SYNC_WINDOW_MS),
                 node.clock));
     MqttStartup.start(
-        node, cluster, sessions, lines, problems, ingestion, pipes.control()::waitingCopy);
+        node,
+        cluster,
+        sessions,
+        lines,
+        problems,
+        ingestion,
+        resources.add(outages),
+        pipes.control()::waitingCopy);
     collectors.start(sessions, ingestion, resources);
     publishMetrics(pipes, clients, unknown);
     // These run first at a stop, while the node still serves and forwards requests.

@@ -16,6 +16,7 @@ import io.sluice.datanode.mqtt.BrokerOptions;
 import io.sluice.datanode.mqtt.MqttOptions;
 import io.sluice.datanode.mqtt.MqttService;
 import io.sluice.datanode.mqtt.WriteScope;
+import io.sluice.datanode.mqtt.outage.Outages;
 import io.sluice.datanode.mqtt.payload.PayloadParser;
 import io.sluice.datanode.mqtt.rule.Rules;
 import io.sluice.datanode.mqtt.rule.TopicFilter;
@@ -51,6 +52,7 @@ final class MqttStartup {
       LineWriter lines,
       NodeProblems problems,
       IngestThreads threads,
+      Outages outages,
       Supplier<Optional<String>> waitingCopy)
       throws IOException {
     Settings settings = node.settings;
@@ -70,6 +72,7 @@ final class MqttStartup {
             sessions,
             parser(settings, lines),
             () -> received.before(rules.get()),
+            outages,
             node.metrics.registry(),
             problems,
             node.clock,

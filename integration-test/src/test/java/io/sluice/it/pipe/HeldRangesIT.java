@@ -80,6 +80,9 @@ class HeldRangesIT {
     if (source % 3 != 0) {
       statements.add(insert(path, "@online", "", 20, time -> "" + (RANDOM.nextInt(3) > 0)));
     }
+    if (source % 3 != 0 && source % 2 == 0) {
+      statements.add(insert(path, "@quality", "", 30, time -> RANDOM.nextBoolean() ? "500" : "192"));
+    }
     if (source % 4 == 0) {
       statements.add(
           "INSERT INTO " + path + "(time, @sequence) VALUES (110, 1), (135, 2), (165, 3)");

@@ -8,6 +8,7 @@ import io.sluice.common.sync.Route;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.ttl.ExpiryCutoffs;
+import io.sluice.common.value.GapPatterns;
 import io.sluice.common.value.Quality;
 import io.sluice.confignode.core.metadata.Database;
 import io.sluice.confignode.core.metadata.DatabasesImage;
@@ -41,7 +42,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Hands the selected series of a backup to the node, region by region. Used once. */
@@ -89,19 +89,12 @@ public final class SeriesExtraction {
     keepsOrigins =
         request.prefix().isNone() && backup.index().clusterId().equals(request.clusterId());
     unmatched = new LinkedHashSet<>(request.patterns());
-    gapPatterns =
-        request.patterns().stream().flatMap(SeriesExtraction::gapPatternsAbove).distinct().toList();
+    gapPatterns = request.patterns().stream().flatMap(GapPatterns::sourcesOf).distinct().toList();
     states =
         new StateExtraction(
             request.times(),
             request.prefix(),
             request.precision().fromMs(backup.index().startedAtMs()));
-  }
-
-  private static Stream<PathPattern> gapPatternsAbove(PathPattern pattern) {
-    return IntStream.range(2, pattern.nodes().size())
-        .mapToObj(size -> PathPattern.of(pattern.nodes().subList(0, size)))
-        .flatMap(level -> Stream.of(level.child(Quality.ONLINE), level.child(Quality.SEQUENCE)));
   }
 
   public void run() throws IOException {

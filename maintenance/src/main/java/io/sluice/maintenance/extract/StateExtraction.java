@@ -5,6 +5,7 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.common.value.Quality;
 import io.sluice.storage.point.BackedUpState;
 import io.sluice.storage.point.Boundary;
+import io.sluice.storage.point.Boundary.Point;
 import io.sluice.storage.point.BoundarySearch;
 import io.sluice.storage.point.ExactConversion;
 import io.sluice.storage.point.SeriesInfo;
@@ -13,12 +14,15 @@ import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.tsfile.read.DescendingPoints;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.tsfile.enums.TSDataType;
@@ -32,6 +36,9 @@ final class StateExtraction {
 
   /** The last point of each {@code @sequence}, by its path. */
   private final Map<String, Boundary> sequences = new HashMap<>();
+
+  /** The bad points of each {@code @quality}, by its path and their time. */
+  private final Map<String, NavigableMap<Long, Point>> badQualities = new HashMap<>();
 
   /** The searches for a {@link BackedUpState}. */
   private record Wanted(
@@ -53,8 +60,8 @@ final class StateExtraction {
   }
 
   /**
-   * Notes the {@code @online} and {@code @sequence} among some series. They also apply to the other
-   * regions of their database.
+   * Notes the {@code @online}, {@code @sequence} and {@code @quality} among some series. They also
+   * apply to the other regions of their database.
    *
    * @param shown returns the times of a device that had not expired
    */
@@ -68,6 +75,35 @@ final class StateExtraction {
     for (int i = 0; i < counters.size(); i++) {
       sequences.put(counters.get(i).key().path(), searches.get(i).result());
     }
+    List<SeriesInfo> shared = series.stream().filter(StateExtraction::isShared).toList();
+    addQualities(region, new SelectedPoints(region.image(), shared, shown), shared);
+  }
+
+  /** Of two points with the same timestamp, that of the file which is read first counts. */
+  private void addQualities(BackedUpRegion region, SelectedPoints points, List<SeriesInfo> shared)
+      throws IOException {
+    Map<String, NavigableMap<Long, Point>> all = new HashMap<>();
+    for (SealedFile file : shared.isEmpty() ? List.<SealedFile>of() : points.files()) {
+      region.consume(
+          file,
+          source -> {
+            var content = new DescendingPoints(source, key -> points.omitted(file, key));
+            for (SeriesInfo one : shared) {
+              Map<Long, Point> own =
+                  all.computeIfAbsent(one.key().path(), first -> new TreeMap<>());
+              content.descend(
+                  one.key(),
+                  TimeRange.ALL,
+                  point -> {
+                    own.putIfAbsent(point.time(), point);
+                    return true;
+                  });
+            }
+            return null;
+          });
+    }
+    all.values().forEach(own -> own.values().removeIf(point -> !point.isBad()));
+    badQualities.putAll(all);
   }
 
   /** Returns the states of the restored series of a region, which include their gap series. */
@@ -98,9 +134,9 @@ final class StateExtraction {
               mapped(one.series()),
               one.series().spec().type(),
               one.horizon(),
-              result(one.start()),
-              result(one.end()),
-              result(one.last())));
+              result(one.series(), one.start()),
+              result(one.series(), one.end()),
+              result(one.series(), one.last())));
     }
     return states;
   }
@@ -166,8 +202,22 @@ final class StateExtraction {
     return new SeriesKey(prefix.map(series.device()), series.spec().measurement());
   }
 
-  private static Boundary result(BoundarySearch search) {
-    return search == null ? null : search.result();
+  private Boundary result(SeriesInfo series, BoundarySearch search) {
+    if (search == null) {
+      return null;
+    }
+    Boundary state = search.result();
+    for (String path : Quality.sharedBy(series.device(), series.spec().measurement()).toList()) {
+      Map.Entry<Long, Point> bad =
+          badQualities.getOrDefault(path, Collections.emptyNavigableMap()).lowerEntry(state.time());
+      state = bad == null ? state : state.endedBy(bad.getValue());
+    }
+    return state;
+  }
+
+  private static boolean isShared(SeriesInfo series) {
+    return series.spec().measurement().equals(Quality.SHARED)
+        && ExactConversion.convertible(TSDataType.INT32, series.spec().type());
   }
 
   private static boolean isOnline(SeriesInfo series) {

@@ -25,6 +25,11 @@ public record Boundary(
     public double number() {
       return ((Number) value).doubleValue();
     }
+
+    /** Returns whether this is a quality with which a value is unknown. */
+    public boolean isBad() {
+      return Quality.isUnknown(number());
+    }
   }
 
   /** A point to write to the series, or to the series of its qualities. */
@@ -44,6 +49,21 @@ public record Boundary(
   /** Returns whether an earlier value holds until the time. */
   public boolean holds() {
     return value != null && ending == null;
+  }
+
+  /**
+   * Returns this state after a bad quality of a {@code @quality} above the series. It takes the
+   * place of a mark, because a restore may continue a value after that.
+   *
+   * @param bad the last one before the time, or null
+   */
+  public Boundary endedBy(Point bad) {
+    boolean ends =
+        bad != null
+            && value != null
+            && bad.time() >= value.time()
+            && (ending == null || ending.time() < bad.time() || !ending.isBad());
+    return ends ? new Boundary(time, value, bad, quality, valueAt, qualityAt) : this;
   }
 
   /** Returns whether the state at the time is independent of all earlier points. */

@@ -10,6 +10,7 @@ import io.sluice.datanode.write.DefaultStorage;
 import io.sluice.datanode.write.RowSize;
 import io.sluice.storage.point.Boundary.Write;
 import io.sluice.storage.point.ExactConversion;
+import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.entry.LogEntry;
 import java.util.ArrayList;
@@ -17,11 +18,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Function;
 import org.apache.tsfile.enums.TSDataType;
 
 /**
- * Collects the points at the boundaries of a range, and writes them. They are no readings, so they
- * bypass the watch of devices and extend no template. Not thread-safe.
+ * Collects the points at the boundaries of a range or of an outage, and writes them. They are no
+ * readings, so they bypass the watch of devices and extend no template. Not thread-safe.
  */
 final class BoundaryPoints {
   /** So many series are read together. */
@@ -53,14 +55,29 @@ final class BoundaryPoints {
 
   /** Adds points of a series and its qualities, which are stored together. */
   void add(StoredBoundaries stored, Found series, List<Write> writes) throws StatusException {
-    Entry entry = open.get(series.region().id());
+    add(
+        series.region(),
+        series.series(),
+        writes,
+        write -> write.isQuality() ? qualitySpec(stored, series) : series.series().spec());
+  }
+
+  /** Adds points of a series alone, which need not exist. */
+  void add(RegionAccess region, SeriesInfo series, List<Write> writes) throws StatusException {
+    add(region, series, writes, write -> series.spec());
+  }
+
+  private void add(
+      RegionAccess region, SeriesInfo series, List<Write> writes, Function<Write, SeriesSpec> specs)
+      throws StatusException {
+    Entry entry = open.get(region.id());
     if (entry == null || entry.bytes >= ENTRY_BYTES_MAX) {
-      entry = new Entry(series.region());
-      open.put(series.region().id(), entry);
+      entry = new Entry(region);
+      open.put(region.id(), entry);
       entries.add(entry);
     }
     for (Write write : writes) {
-      SeriesSpec spec = write.isQuality() ? qualitySpec(stored, series) : series.series().spec();
+      SeriesSpec spec = specs.apply(write);
       // HOLD ignores qualities that are no numbers.
       if (!write.isQuality() || ExactConversion.convertible(TSDataType.INT32, spec.type())) {
         Object value = converted(spec.type(), write.value());
@@ -78,7 +95,7 @@ final class BoundaryPoints {
         var row =
             new LogEntry.Row(
                 series.key().device(),
-                series.series().aligned(),
+                series.aligned(),
                 write.time(),
                 List.of(spec),
                 List.of(value));

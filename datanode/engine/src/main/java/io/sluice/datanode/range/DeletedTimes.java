@@ -21,8 +21,9 @@ import java.util.stream.Collectors;
 
 /**
  * The times that a statement deletes from each series. Other series and other times depend on an
- * {@code @online}, on the last point of a {@code @sequence}, and on the qualities of a series that
- * stays. A wildcard therefore deletes these only if it has their {@code @}.
+ * {@code @online} or {@code @quality}, on the last point of a {@code @sequence}, and on the
+ * qualities of a series that stays. A wildcard therefore deletes these only if it has their
+ * {@code @}.
  */
 final class DeletedTimes {
   private final List<Found> series;
@@ -39,7 +40,9 @@ final class DeletedTimes {
     this.patterns = patterns;
     this.times = times;
     List<Found> unnamed = series.stream().filter(one -> !isNamed(one)).toList();
-    called(unnamed, Quality.ONLINE).forEach(one -> narrowed.put(one.key(), TimeRange.NONE));
+    for (String kept : List.of(Quality.ONLINE, Quality.SHARED)) {
+      called(unnamed, kept).forEach(one -> narrowed.put(one.key(), TimeRange.NONE));
+    }
     spareQualities(regions, unnamed);
     StoredBoundaries.lastPoints(regions, called(unnamed, Quality.SEQUENCE), TimeRange.ALL)
         .forEach(

@@ -13,6 +13,7 @@ import io.netty.handler.codec.mqtt.MqttReasonCodeAndPropertiesVariableHeader;
 import io.netty.handler.codec.mqtt.MqttSubAckMessage;
 import io.netty.handler.codec.mqtt.MqttVersion;
 import io.sluice.common.tls.TlsFailure;
+import io.sluice.datanode.mqtt.outage.Listening;
 import io.sluice.datanode.session.Session;
 import io.sluice.datanode.session.SessionWriter;
 import java.nio.charset.StandardCharsets;
@@ -147,7 +148,7 @@ final class BrokerConnection extends MqttConnection {
     MqttMessageBuilders.SubscribeBuilder subscribe = MqttMessageBuilders.subscribe().messageId(1);
     options.topics().forEach(topic -> subscribe.addSubscription(MqttQoS.AT_LEAST_ONCE, topic));
     ctx.write(subscribe.build());
-    receive(session, scope, subscription.messages());
+    receive(session, scope, subscription.listen(sessionPresent), subscription.messages());
   }
 
   private void subscribed(List<Integer> granted) {
@@ -160,8 +161,14 @@ final class BrokerConnection extends MqttConnection {
   }
 
   @Override
-  MessageWriter writer(SessionWriter target) {
-    return new MessageWriter(target, context, subscription.writeScope(), subscription.sparkplug());
+  MessageWriter writer(SessionWriter target, Listening heard) {
+    return new MessageWriter(
+        target, context, subscription.writeScope(), heard, subscription.sparkplug());
+  }
+
+  @Override
+  void onFinished(Listening listening, Fault fault, long workedUntilMs) {
+    listening.lost(workedUntilMs, /* mayQueue= */ true, /* brief= */ false);
   }
 
   /** Also acknowledges a rejected message, which would otherwise block all later ones. */

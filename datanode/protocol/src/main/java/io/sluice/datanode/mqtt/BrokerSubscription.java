@@ -17,6 +17,7 @@ import io.sluice.common.net.RefusalLog;
 import io.sluice.common.node.NodeProblems;
 import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.time.RetryDelay;
+import io.sluice.datanode.mqtt.outage.Listening;
 import io.sluice.datanode.mqtt.sparkplug.SparkplugCodec;
 import io.sluice.datanode.mqtt.sparkplug.SparkplugHost;
 import io.sluice.datanode.session.Session;
@@ -54,6 +55,11 @@ final class BrokerSubscription {
 
   private long reconnectMs = RECONNECT.firstMs();
   private volatile boolean subscribed;
+
+  /**
+   * Whether an attempt has failed since the last connection, so that the broker may have been down.
+   */
+  private boolean unreachable;
 
   /** The index of the protocol version for the next attempt. */
   private int version;
@@ -214,6 +220,13 @@ final class BrokerSubscription {
     return scope;
   }
 
+  /** Begins to follow the series of a new connection. */
+  Listening listen(boolean sessionPresent) {
+    boolean keptQueue = sessionPresent && !unreachable;
+    unreachable = false;
+    return context.outages().broker(keptQueue);
+  }
+
   /** Records the QoS that the broker granted for each topic filter. */
   void subscribed(List<Integer> granted) {
     for (int i = 0; i < granted.size(); i++) {
@@ -251,6 +264,7 @@ final class BrokerSubscription {
   void notAccepted(String cause) {
     version = (version + 1) % options.versions().size();
     if (version == 0) {
+      unreachable = true;
       failed(cause);
     }
   }
@@ -266,6 +280,7 @@ final class BrokerSubscription {
 
   private void retry(String cause) {
     version = 0;
+    unreachable = true;
     failed(cause);
     reconnectLater();
   }

@@ -8,12 +8,14 @@ import io.netty.handler.codec.mqtt.MqttMessage;
 import io.netty.handler.codec.mqtt.MqttMessageBuilders;
 import io.netty.handler.codec.mqtt.MqttProperties;
 import io.netty.handler.codec.mqtt.MqttQoS;
+import io.netty.handler.codec.mqtt.MqttReasonCodeAndPropertiesVariableHeader;
 import io.netty.handler.codec.mqtt.MqttSubscribeMessage;
 import io.netty.handler.codec.mqtt.MqttUnacceptableProtocolVersionException;
 import io.netty.handler.codec.mqtt.MqttUnsubscribeMessage;
 import io.netty.handler.ssl.SslHandler;
 import io.sluice.common.status.StatusCode;
 import io.sluice.datanode.mqtt.ClientReplies.Refusal;
+import io.sluice.datanode.mqtt.outage.Listening;
 import io.sluice.datanode.rpc.PortSecurity;
 import io.sluice.datanode.session.Session;
 import io.sluice.datanode.write.WriteOutcome;
@@ -30,6 +32,12 @@ import java.util.concurrent.TimeUnit;
 final class ClientConnection extends MqttConnection {
   private static final int CLIENT_ID_CHARS_MAX = 256;
 
+  /** A client that closes its socket this soon after its first message only came to publish. */
+  private static final long VISIT_MS_MAX = 3_000;
+
+  /** The same for a client that sends DISCONNECT. */
+  private static final long ORDERLY_VISIT_MS_MAX = 60_000;
+
   private final MqttListener listener;
   private final String address;
   private final InetAddress peer;
@@ -40,6 +48,16 @@ final class ClientConnection extends MqttConnection {
   private ClientReplies replies;
 
   private ClientSessions.Id id;
+
+  /** Whether the end of the connection is a failure unless DISCONNECT precedes it. */
+  private boolean failsOnClose;
+
+  private boolean disconnected;
+
+  /** The time of day at which its first message was written, or else at which it was accepted. */
+  private long staysSinceMs;
+
+  private boolean published;
 
   ClientConnection(
       MqttContext context, MqttListener listener, InetAddress peer, PortSecurity security) {
@@ -82,6 +100,10 @@ final class ClientConnection extends MqttConnection {
       }
       case UNSUBSCRIBE -> ctx.writeAndFlush(ClientReplies.confirm((MqttUnsubscribeMessage) packet));
       case DISCONNECT -> {
+        disconnected =
+            !(packet.variableHeader() instanceof MqttReasonCodeAndPropertiesVariableHeader reason)
+                || reason.reasonCode() == SUCCESS;
+        failsOnClose |= !disconnected;
         framer.stop();
         close();
       }
@@ -98,6 +120,7 @@ final class ClientConnection extends MqttConnection {
     connectTimeout.cancel(false);
     framer.pause(true);
     replies = new ClientReplies(connect.variableHeader());
+    failsOnClose = connect.variableHeader().isWillFlag();
     String clientId = connect.payload().clientIdentifier();
     String user = connect.payload().userName();
     byte[] password = connect.payload().passwordInBytes();
@@ -151,7 +174,22 @@ final class ClientConnection extends MqttConnection {
               resumed, assigned ? id.clientId() : null, context.options().messageBytesMax()));
       expectTrafficWithin(connect.variableHeader().keepAliveTimeSeconds() * 1_500L);
     }
-    receive(session, scope, listener.messages());
+    staysSinceMs = context.wallClock().nowMs();
+    boolean resume = !connect.variableHeader().isCleanSession();
+    Listening heard =
+        context.outages().client(id.user(), id.clientId(), resume, replies.keepsSession());
+    receive(session, scope, heard, listener.messages());
+  }
+
+  @Override
+  void onFinished(Listening listening, Fault fault, long workedUntilMs) {
+    long stayedMs = context.wallClock().nowMs() - staysSinceMs;
+    boolean failed = failsOnClose || fault == Fault.TIMEOUT || fault == Fault.UNAVAILABLE;
+    if (disconnected ? stayedMs > ORDERLY_VISIT_MS_MAX : failed || stayedMs > VISIT_MS_MAX) {
+      listening.lost(workedUntilMs, !disconnected, workedUntilMs - staysSinceMs <= VISIT_MS_MAX);
+    } else {
+      listening.left();
+    }
   }
 
   private void refuse(Refusal refusal, String cause) {
@@ -166,6 +204,10 @@ final class ClientConnection extends MqttConnection {
    */
   @Override
   public void completed(Message message, MessageOutcome outcome, boolean last) {
+    if (!published) {
+      published = true;
+      staysSinceMs = context.wallClock().nowMs();
+    }
     WriteOutcome write = outcome.write();
     if (replies.hasReasons() && !write.done()) {
       acknowledge(message, ClientReplies.reasonCode(write), replies.reason(write.text()));
@@ -225,6 +267,7 @@ final class ClientConnection extends MqttConnection {
   @Override
   public void exceptionCaught(ChannelHandlerContext unused, Throwable cause) {
     if (cause instanceof IOException) {
+      failsOnClose = true;
       close();
     } else {
       framer.stop();

@@ -10,6 +10,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.time.Sampling;
 import io.sluice.datanode.ingest.RejectedValues;
 import io.sluice.datanode.ingest.WriteQueue;
+import io.sluice.datanode.mqtt.outage.Listening;
 import io.sluice.datanode.mqtt.payload.Payload;
 import io.sluice.datanode.mqtt.payload.PayloadParser;
 import io.sluice.datanode.mqtt.rule.Rule;
@@ -40,6 +41,7 @@ final class MessageWriter {
   private final SessionWriter writer;
   private final MqttContext context;
   private final WriteScope scope;
+  private final Listening listening;
   private final Counter doubtful;
 
   /** Null for the connection of a client. */
@@ -54,7 +56,15 @@ final class MessageWriter {
   private record Parsed(
       Message message, Rule rule, Payload payload, SparkplugReader.Effect effect) {
     Sampling sampling() {
-      return effect == null ? rule.sampling() : Sampling.onChange(Sampling.SetBy.SPARKPLUG);
+      if (effect != null) {
+        return Sampling.onChange(Sampling.SetBy.SPARKPLUG);
+      }
+      return isPlain() ? rule.sampling() : Sampling.UNDECIDED;
+    }
+
+    /** Returns false for Sparkplug, and for IoTDB's format unless a rule sets its sampling. */
+    boolean isPlain() {
+      return effect == null && (!rows().iotdbJson() || rule.sampling().isDecided());
     }
 
     Payload rows() {
@@ -63,10 +73,15 @@ final class MessageWriter {
   }
 
   MessageWriter(
-      SessionWriter writer, MqttContext context, WriteScope scope, SparkplugHost sparkplug) {
+      SessionWriter writer,
+      MqttContext context,
+      WriteScope scope,
+      Listening listening,
+      SparkplugHost sparkplug) {
     this.writer = writer;
     this.context = context;
     this.scope = scope;
+    this.listening = listening;
     this.sparkplug = sparkplug;
     this.doubtful = context.metrics().doubtfulMessages();
   }
@@ -89,6 +104,7 @@ final class MessageWriter {
       for (int i = 0; i < done; i++) {
         outcomes.add(conclude(parsed.get(i), written.get(i)));
       }
+      listening.save();
       if (done < batch.size()) {
         outcomes.add(MessageOutcome.failed(written.get(done)));
       }
@@ -175,6 +191,9 @@ final class MessageWriter {
         payload.rowCount() == 0
             || written.code() == StatusCode.NO_PERMISSION
             || (!written.done() && payload.valueCount() == 1);
+    if (!storedNothing && parsed.isPlain()) {
+      listening.stored(payload, message.qos != MqttQoS.AT_MOST_ONCE, !message.arrival.isAssigned());
+    }
     for (String cause :
         Arrays.asList(
             payload.problem(),
@@ -216,6 +235,13 @@ final class MessageWriter {
     Rule rule = context.rules().get().match(message.topic, message.payload);
     boolean ignored =
         rule.ignored() || context.retained().skips(message, rule.retained(), fromBroker);
+    if (ignored
+        && fromBroker
+        && message.retained
+        && !rule.ignored()
+        && listening.isReconnecting()) {
+      listening.retained(read(message, rule, lease));
+    }
     return new Parsed(message, rule, ignored ? null : read(message, rule, lease), null);
   }
 

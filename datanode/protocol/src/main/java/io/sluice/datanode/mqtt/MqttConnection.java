@@ -20,6 +20,7 @@ import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.tls.TlsFailure;
+import io.sluice.datanode.mqtt.outage.Listening;
 import io.sluice.datanode.session.Session;
 import io.sluice.datanode.session.SessionWriter;
 import io.sluice.datanode.write.WriteOutcome;
@@ -48,11 +49,19 @@ abstract class MqttConnection extends SimpleChannelInboundHandler<MqttMessage>
 
   ChannelHandlerContext ctx;
 
-  /** Null before {@link #receive}, like the two fields below. */
+  /** Null before {@link #receive}, like the three fields below. */
   private MessageQueue queue;
 
   private Session session;
   private Redeliveries.Scope redeliveries;
+  private Listening listening;
+
+  /** The time of day of the latest packet. */
+  private long heardAtMs;
+
+  /** Why this node has closed the connection; null if it has not. */
+  private Fault fault;
+
   private boolean closed;
   private boolean inactive;
 
@@ -67,6 +76,14 @@ abstract class MqttConnection extends SimpleChannelInboundHandler<MqttMessage>
   /** Reports why this node closes the connection. Called at most once. */
   abstract void onFault(Fault fault, String cause);
 
+  /**
+   * Reports the end of the connection to {@code listening}, after its last message was written.
+   *
+   * @param fault null if the peer has closed it
+   * @param workedUntilMs the last time of day at which no message can have been missed
+   */
+  abstract void onFinished(Listening listening, Fault fault, long workedUntilMs);
+
   /** Handles a packet that Netty could not decode. */
   void onMalformed(Throwable cause) {
     fail(Fault.PROTOCOL, "it sent a malformed packet: " + cause.getMessage());
@@ -79,10 +96,12 @@ abstract class MqttConnection extends SimpleChannelInboundHandler<MqttMessage>
   }
 
   /** Begins to accept messages. The connection closes {@code writing} when it has finished. */
-  final void receive(Session writing, Redeliveries.Scope scope, MqttMetrics.Messages counters) {
+  final void receive(
+      Session writing, Redeliveries.Scope scope, Listening heard, MqttMetrics.Messages counters) {
     session = writing;
     redeliveries = scope;
-    queue = new MessageQueue(context, writer(writing.writer()), counters, this);
+    listening = heard;
+    queue = new MessageQueue(context, writer(writing.writer(), heard), counters, this);
     if (inactive) {
       finish();
     } else {
@@ -107,6 +126,7 @@ abstract class MqttConnection extends SimpleChannelInboundHandler<MqttMessage>
 
   @Override
   protected final void channelRead0(ChannelHandlerContext unused, MqttMessage packet) {
+    heardAtMs = context.wallClock().nowMs();
     PacketFramer.Frame frame = framer.claim();
     if (frame == null) {
       return; // The decoder's remainder of a malformed packet, which was reported.
@@ -151,8 +171,8 @@ abstract class MqttConnection extends SimpleChannelInboundHandler<MqttMessage>
   }
 
   /** Returns the writer of this connection's messages. */
-  MessageWriter writer(SessionWriter target) {
-    return new MessageWriter(target, context, WriteScope.ofUser(context.parser()), null);
+  MessageWriter writer(SessionWriter target, Listening heard) {
+    return new MessageWriter(target, context, WriteScope.ofUser(context.parser()), heard, null);
   }
 
   /** Sends PUBACK or PUBREC. MQTT 3.1.1 omits the reason code and the properties. */
@@ -196,6 +216,8 @@ abstract class MqttConnection extends SimpleChannelInboundHandler<MqttMessage>
 
   @Override
   public final void abandoned(WriteOutcome cause) {
+    // The discarded messages have waited for this long.
+    heardAtMs -= context.options().timeoutMs();
     fail(
         cause.code() == StatusCode.NOT_LOGGED_IN ? Fault.LOGIN : Fault.UNAVAILABLE,
         "its messages cannot be written (status %d): %s".formatted(cause.code(), cause.text()));
@@ -225,10 +247,11 @@ abstract class MqttConnection extends SimpleChannelInboundHandler<MqttMessage>
   }
 
   /** Closes the connection because of a fault. Queued messages are still written. */
-  final void fail(Fault fault, String cause) {
+  final void fail(Fault kind, String cause) {
     if (!closed) {
       closed = true;
-      onFault(fault, cause);
+      fault = kind;
+      onFault(kind, cause);
       close();
     }
   }
@@ -249,8 +272,10 @@ abstract class MqttConnection extends SimpleChannelInboundHandler<MqttMessage>
   }
 
   private void finish() {
+    long workedUntilMs = fault == null ? context.wallClock().nowMs() : heardAtMs;
     queue.close(
         () -> {
+          onFinished(listening, fault, workedUntilMs);
           session.close();
           finished.complete(null);
         });

@@ -3,6 +3,7 @@ package io.sluice.datanode.mqtt;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.ingest.IngestThreads;
+import io.sluice.datanode.mqtt.outage.Outages;
 import io.sluice.datanode.mqtt.payload.PayloadParser;
 import io.sluice.datanode.mqtt.rule.Rules;
 import io.sluice.datanode.rpc.InFlightBytes;
@@ -21,6 +22,7 @@ record MqttContext(
     PayloadParser parser,
     Supplier<Rules> rules,
     RetainedMessages retained,
+    Outages outages,
     IngestThreads threads,
     WearWatch wear,
     InFlightBytes budget,

@@ -6,6 +6,7 @@ import io.sluice.common.node.NodeProblems;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.ingest.IngestThreads;
+import io.sluice.datanode.mqtt.outage.Outages;
 import io.sluice.datanode.mqtt.payload.PayloadParser;
 import io.sluice.datanode.mqtt.rule.Rules;
 import io.sluice.datanode.mqtt.sparkplug.SparkplugHost;
@@ -33,6 +34,7 @@ public final class MqttService {
       Sessions sessions,
       PayloadParser parser,
       Supplier<Rules> rules,
+      Outages outages,
       MeterRegistry registry,
       NodeProblems problems,
       MonotonicClock clock,
@@ -56,6 +58,7 @@ public final class MqttService {
             parser,
             rules,
             new RetainedMessages(),
+            outages,
             threads,
             wear,
             new InFlightBytes(options.budgetBytes()),

@@ -9,6 +9,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.datanode.access.Credentials;
 import io.sluice.datanode.ingest.IngestThreads;
 import io.sluice.datanode.lineprotocol.LineWriter;
+import io.sluice.datanode.mqtt.outage.Outages;
 import io.sluice.datanode.mqtt.payload.PayloadParser;
 import io.sluice.datanode.mqtt.rule.Rules;
 import io.sluice.datanode.rights.Account;
@@ -17,6 +18,7 @@ import io.sluice.datanode.session.Cursor;
 import io.sluice.datanode.session.Session;
 import io.sluice.datanode.session.Sessions;
 import io.sluice.datanode.statement.FakeCluster;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -27,6 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The MQTT service over a fake cluster, with clocks that stand still. */
 abstract class MqttFixture {
@@ -45,6 +48,8 @@ abstract class MqttFixture {
   final NodeProblems problems = new NodeProblems();
   int syncWindowMs;
   IngestThreads threads;
+  Outages outages;
+  @TempDir Path directory;
   volatile Rules rules = Rules.NONE;
 
   private final class NameIsPassword implements Credentials {
@@ -65,6 +70,7 @@ abstract class MqttFixture {
   MqttService service(long timeoutMs) throws StatusException {
     LineWriter lines =
         new LineWriter(sessions.precision(), cluster.meters, nowMs::get, elapsedMs::get);
+    outages = new Outages(cluster, directory, elapsedMs::get, nowMs::get);
     threads = opened(new IngestThreads(4, syncWindowMs, elapsedMs::get));
     return new MqttService(
         new MqttOptions(MESSAGE_BYTES_MAX, 2L * MESSAGE_BYTES_MAX, timeoutMs),
@@ -72,6 +78,7 @@ abstract class MqttFixture {
         sessions,
         new PayloadParser(PayloadParser.Format.AUTO, "root", false, ZoneOffset.UTC, lines),
         () -> rules,
+        outages,
         cluster.meters,
         problems,
         elapsedMs::get,

@@ -19,6 +19,8 @@ public final class HeldHistory {
 
   private static final Map<String, String> TYPES =
       new TreeMap<>(Map.of("x", "DOUBLE", "y", "INT32", "running", "BOOLEAN", "state", "TEXT"));
+  private static final List<String> SHARED =
+      List.of("root.s1.plc.@quality", "root.s1.plc.p0.@quality");
   private static final List<Integer> UNKNOWN = List.of(0, 500, 24, 68, -2_147_483_126, 0x408F_0000);
   private static final List<Integer> KNOWN = List.of(64, 192, 216, 0x4000_0104);
 
@@ -43,6 +45,7 @@ public final class HeldHistory {
       create(source + ".@online", "BOOLEAN");
     }
     create("root.s0.plc.@sequence", "INT64");
+    SHARED.forEach(path -> create(path, "INT32"));
   }
 
   /** Deletes only gap series, because a DataNode adds points when it deletes held values. */
@@ -158,7 +161,12 @@ public final class HeldHistory {
   /** Returns the value in each millisecond before {@link #END}, or null where it is unknown. */
   Object[] held(String path, int holdMs) {
     NavigableMap<Integer, Object> qualities =
-        series.getOrDefault(path + "@quality", new TreeMap<>());
+        new TreeMap<>(series.getOrDefault(path + "@quality", new TreeMap<>()));
+    SHARED.stream()
+        .filter(shared -> path.startsWith(shared.replace("@quality", "")))
+        .flatMap(shared -> series.get(shared).entrySet().stream())
+        .filter(mark -> UNKNOWN.contains(mark.getValue()))
+        .forEach(mark -> qualities.put(mark.getKey(), mark.getValue()));
     Object[] values = new Object[END];
     for (int time = 0; time < END; time++) {
       Map.Entry<Integer, Object> point = series.get(path).floorEntry(time);

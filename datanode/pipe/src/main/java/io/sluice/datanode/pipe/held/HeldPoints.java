@@ -28,6 +28,9 @@ public final class HeldPoints {
   /** Many series share an {@code @online} and a {@code @sequence}. */
   private final Map<Lookup, Optional<Point>> latest = new HashMap<>();
 
+  /** The same for the last bad point of a {@code @quality} before a time. */
+  private final Map<Lookup, Optional<Point>> lastBad = new HashMap<>();
+
   private record Lookup(SeriesKey series, long time) {}
 
   /** Offers the points of a series while the consumer returns true. */
@@ -68,7 +71,17 @@ public final class HeldPoints {
     SeriesKey qualities = schema.qualitiesOf(series).map(SeriesInfo::key).orElse(null);
     var search = new BoundarySearch(series, qualities, time);
     search.read((key, times, consumer) -> read(key, times, /* descending= */ true, consumer));
-    return search.result();
+    Boundary state = search.result();
+    for (SeriesInfo shared : schema.above(series, Quality.SHARED).toList()) {
+      var lookup = new Lookup(shared.key(), time);
+      if (!lastBad.containsKey(lookup)) {
+        lastBad.put(
+            lookup,
+            first(shared.key(), TimeRange.before(time), /* descending= */ true, Point::isBad));
+      }
+      state = state.endedBy(lastBad.get(lookup).orElse(null));
+    }
+    return state;
   }
 
   /** Returns whether an {@code @online} above a series is false. */

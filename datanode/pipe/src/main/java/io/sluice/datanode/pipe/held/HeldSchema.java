@@ -17,13 +17,14 @@ public interface HeldSchema {
 
   /** Returns whether the value of a series holds until its next point. */
   default boolean holdsValues(SeriesInfo series) {
-    return Boundary.holdsValues(series, gapSeriesOf(series.key()).findAny().isPresent());
+    return Boundary.holdsValues(series, gapSeriesOf(series.key()).anyMatch(one -> !isShared(one)));
   }
 
   /** Returns the existing series that record the gaps of another. */
   default Stream<SeriesInfo> gapSeriesOf(SeriesKey key) {
     return Stream.of(
-            qualitiesOf(key).stream(), above(key, Quality.ONLINE), above(key, Quality.SEQUENCE))
+            qualitiesOf(key).stream(),
+            Quality.OF_SOURCES.stream().flatMap(name -> above(key, name)))
         .flatMap(series -> series);
   }
 
@@ -32,12 +33,14 @@ public interface HeldSchema {
     return find(qualityKey(key)).filter(found -> PointValues.isNumber(found.spec().type()));
   }
 
-  /** Returns the {@code @online} or {@code @sequence} series above a series, nearest first. */
+  /**
+   * Returns the series above another that have one of {@link Quality#OF_SOURCES}, nearest first.
+   */
   default Stream<SeriesInfo> above(SeriesKey key, String measurement) {
     return Quality.pathsAbove(key.device(), measurement)
         .map(path -> path.substring(0, path.length() - measurement.length() - 1))
         .flatMap(device -> find(new SeriesKey(device, measurement)).stream())
-        .filter(found -> measurement.equals(Quality.SEQUENCE) || isOnline(found));
+        .filter(found -> isSequence(found) || isOnline(found) || isShared(found));
   }
 
   /** Returns the series that takes the marks of another, unless its name has another use. */
@@ -55,6 +58,11 @@ public interface HeldSchema {
   static boolean isOnline(SeriesInfo series) {
     return series.spec().measurement().equals(Quality.ONLINE)
         && series.spec().type() == TSDataType.BOOLEAN;
+  }
+
+  static boolean isShared(SeriesInfo series) {
+    return series.spec().measurement().equals(Quality.SHARED)
+        && PointValues.isNumber(series.spec().type());
   }
 
   static boolean isSequence(SeriesInfo series) {

@@ -22,6 +22,7 @@ public final class StartState {
   public static boolean concerns(HeldSchema schema, SeriesInfo series) {
     return HeldSchema.isOnline(series)
         || HeldSchema.isSequence(series)
+        || HeldSchema.isShared(series)
         || schema.holdsValues(series);
   }
 
@@ -50,8 +51,9 @@ public final class StartState {
   private static List<Write> writes(HeldPoints source, SeriesInfo series, long time)
       throws IOException {
     if (Quality.isOfSource(series.spec().measurement())) {
-      // The timestamp of a @sequence is its meaning.
+      // The timestamp of a @sequence is its meaning. An earlier @quality is in the other states.
       return source.latest(series.key(), time).stream()
+          .filter(last -> !HeldSchema.isShared(series) || last.time() == time)
           .map(
               last ->
                   new Write(

@@ -41,12 +41,16 @@ record ReceiverCopy(PipeSelection selection, Optional<Set<String>> devices) {
                                 new PipeSelection(freeable, times), group.getValue())));
   }
 
-  /** An added {@code @online} stays, because it also records the gaps of unselected series. */
+  /**
+   * An added {@code @online} or {@code @quality} stays. It also records the gaps of unselected
+   * series.
+   */
   private static List<PathPattern> freeable(PipeSelection selection) {
     return Stream.concat(
             selection.patterns().stream(),
             selection.gapPatterns().stream()
-                .filter(added -> !added.lastNode().equals(Quality.ONLINE)))
+                .filter(
+                    added -> !Set.of(Quality.ONLINE, Quality.SHARED).contains(added.lastNode())))
         .toList();
   }
 

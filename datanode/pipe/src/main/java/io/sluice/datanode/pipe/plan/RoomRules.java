@@ -46,12 +46,10 @@ public final class RoomRules {
   /** Limits the size of one log entry, apart from the qualities that a release adds. */
   public static final int ENTRY_SERIES_MAX = 20_000;
 
-  private static final Set<String> GAP_RECORDS = Set.of(Quality.ONLINE, Quality.SEQUENCE);
-
   /** Series that record the gaps of others go first, so that no value arrives without them. */
   private static final Comparator<QuarantinedSeries> RELEASE_ORDER =
       Comparator.comparingLong(QuarantinedSeries::sinceIndex)
-          .thenComparing(one -> !GAP_RECORDS.contains(one.key().measurement()))
+          .thenComparing(one -> !Quality.isOfSource(one.key().measurement()))
           .thenComparing(QuarantinedSeries::key);
 
   private final RegionImage image;

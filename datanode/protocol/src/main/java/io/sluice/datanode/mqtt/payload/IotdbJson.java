@@ -68,7 +68,8 @@ final class IotdbJson {
       throw new MalformedPayloadException(
           "only some elements of the array have \"datatypes\". Add them to all elements");
     }
-    return new Payload(reader.typed, reader.texts, reader.sent, null);
+    return new Payload(
+        reader.typed, reader.texts, reader.sent, null, List.of(), /* iotdbJson= */ true);
   }
 
   private void readObject(JsonNode object, LongSupplier arrival) throws MalformedPayloadException {

@@ -6,6 +6,7 @@ import io.sluice.datanode.session.TextRow;
 import io.sluice.datanode.session.TypedRow;
 import io.sluice.datanode.write.collision.Collisions;
 import io.sluice.datanode.write.collision.SentRow;
+import io.sluice.storage.point.SeriesKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,19 +20,27 @@ import java.util.stream.Stream;
  * @param sent one for each row
  * @param problem why all or part of the message could not be read; null if it is well-formed
  * @param notices what the operator should know although nothing was rejected
+ * @param iotdbJson whether it has IoTDB's own format, and thus counts as a write of an IoTDB client
  */
 public record Payload(
     List<TypedRow> typed,
     List<TextRow> texts,
     List<SentRow> sent,
     String problem,
-    List<String> notices) {
+    List<String> notices,
+    boolean iotdbJson) {
   /** A well-formed message without rows. */
   public static final Payload EMPTY = new Payload(List.of(), List.of(), List.of(), null);
 
   /** Creates a message without notices. */
   public Payload(List<TypedRow> typed, List<TextRow> texts, List<SentRow> sent, String problem) {
-    this(typed, texts, sent, problem, List.of());
+    this(typed, texts, sent, problem, List.of(), /* iotdbJson= */ false);
+  }
+
+  /** Receives the values of a message. */
+  @FunctionalInterface
+  public interface ValueConsumer {
+    void accept(SeriesKey name, long time, Object value);
   }
 
   /** Returns a message of which nothing can be stored. */
@@ -48,6 +57,23 @@ public record Payload(
   public int valueCount() {
     return typed.stream().mapToInt(row -> row.values().size()).sum()
         + texts.stream().mapToInt(row -> row.values().size()).sum();
+  }
+
+  /** Passes on each value that is not null. */
+  public void forEachValue(ValueConsumer consumer) {
+    typed.forEach(
+        row -> pass(row.device(), row.time(), row.measurements(), row.values(), consumer));
+    texts.forEach(
+        row -> pass(row.device(), row.time(), row.measurements(), row.values(), consumer));
+  }
+
+  private static void pass(
+      String device, long time, List<String> names, List<?> values, ValueConsumer consumer) {
+    for (int i = 0; i < names.size(); i++) {
+      if (values.get(i) != null) {
+        consumer.accept(new SeriesKey(device, names.get(i)), time, values.get(i));
+      }
+    }
   }
 
   /** Returns the number of rows. */
@@ -76,7 +102,7 @@ public record Payload(
 
   /** Returns the same rows with notices. */
   public Payload with(Set<String> all) {
-    return new Payload(typed, texts, sent, problem, List.copyOf(all));
+    return new Payload(typed, texts, sent, problem, List.copyOf(all), iotdbJson);
   }
 
   /** Numbers the rows for {@link Collisions}: see {@link SentRow#setMessage}. */
@@ -120,6 +146,6 @@ public record Payload(
                 decided.accepted(names, row.values())));
       }
     }
-    return new Payload(typedLeft, textsLeft, sentLeft, problem, notices);
+    return new Payload(typedLeft, textsLeft, sentLeft, problem, notices, iotdbJson);
   }
 }

@@ -108,10 +108,11 @@ async function explain({ series: { path }, trend }, gap, hold, signal) {
     return found.flatMap((last) => [...(last?.points.values() ?? [])]);
   };
   const start = Math.floor(gap.from);
-  const [[value], [mark], online] = await Promise.all([
+  const [[value], [mark], online, shared] = await Promise.all([
     latest([path], start),
     latest([quality], start),
     latest(above("@online"), start),
+    latest(above("@quality"), start),
   ]);
   const at = (/** @type {{time: string}} */ { time }) => formatSecond(Math.floor(toMs(time)));
   if (!value) {
@@ -128,6 +129,10 @@ async function explain({ series: { path }, trend }, gap, hold, signal) {
     return mark.value === STALE
       ? `The source reported that the value is stale, or that values were lost, at ${at(mark)}.`
       : `The source reported bad quality (${mark.value}) at ${at(mark)}.`;
+  }
+  const lost = shared.find((one) => one.value === STALE && BigInt(one.time) >= BigInt(value.time));
+  if (lost) {
+    return `MQTT messages may be missing from ${at(lost)}, because the node was down or lost the connection. The series is unknown until its next value.`;
   }
   if (trend.horizonMs <= gap.from) {
     const remedy = "If the collector or its edge is offline or behind, the rest arrives later.";

@@ -32,9 +32,6 @@ public final class HeldRows implements RowBlocks {
   /** Whether a known point, a border, or the start or end of a gap has begun the interval. */
   public static final InputColumn CHANGED = new InputColumn(1, TSDataType.BOOLEAN);
 
-  /** The place of a column that the scan does not have. */
-  public static final int ABSENT = -1;
-
   private static final int ROWS_MAX = 1_024;
   private static final int ROWS_MIN = 16;
   private static final int VALUES_MAX = 1 << 17;
@@ -72,7 +69,7 @@ public final class HeldRows implements RowBlocks {
   private boolean ended;
 
   /** The places of a series, of its qualities, and of each {@code @online} above it in the scan. */
-  public record Input(TSDataType type, int value, int quality, List<Integer> online) {}
+  public record Input(TSDataType type, int value, List<Integer> qualities, List<Integer> online) {}
 
   /**
    * The times of the intervals.

@@ -64,36 +64,38 @@ final class InputTrack {
     times = blockTimes;
     values = block.getColumn(input.value());
     missing = Nulls.ofAny(times.length, values);
-    Column quality = input.quality() == HeldRows.ABSENT ? null : block.getColumn(input.quality());
+    Column[] qualities = input.qualities().stream().map(block::getColumn).toArray(Column[]::new);
     Column[] online = input.online().stream().map(block::getColumn).toArray(Column[]::new);
     int last = times.length - 1;
     dense =
         state.holdsUntil(times[last])
             && Nulls.orNone(missing).isEmpty()
-            && !beginsGap(quality, online);
+            && !beginsGap(qualities, online);
     if (dense) {
       state.takeValue(times[last], values, last);
     } else {
-      recordStates(quality, online);
+      recordStates(qualities, online);
     }
     state.detach();
   }
 
-  private boolean beginsGap(Column quality, Column[] online) {
+  private boolean beginsGap(Column[] qualities, Column[] online) {
     if (NanAsNull.hasNan(values, times.length)) {
       return true;
     }
-    for (int row = 0; quality != null && row < times.length; row++) {
-      double code = quality.isNull(row) ? Quality.GOOD : quality.getDouble(row);
-      if (Quality.isUnknown(code) || QualityMarks.isLast(code)) {
-        return true;
+    for (Column quality : qualities) {
+      for (int row = 0; row < times.length; row++) {
+        double code = quality.isNull(row) ? Quality.GOOD : quality.getDouble(row);
+        if (Quality.isUnknown(code) || QualityMarks.isLast(code)) {
+          return true;
+        }
       }
     }
     return Stream.of(online)
         .anyMatch(marks -> !IntStream.range(0, times.length).allMatch(marks::isNull));
   }
 
-  private void recordStates(Column quality, Column[] online) {
+  private void recordStates(Column[] qualities, Column[] online) {
     begin();
     int position = PickedValues.EARLIER;
     for (int row = 0; row < times.length; row++) {
@@ -101,8 +103,10 @@ final class InputTrack {
         state.takeValue(times[row], values, row);
         position = row;
       }
-      if (quality != null && !quality.isNull(row)) {
-        state.takeQuality(times[row], quality.getDouble(row));
+      for (Column quality : qualities) {
+        if (!quality.isNull(row)) {
+          state.takeQuality(times[row], quality.getDouble(row));
+        }
       }
       for (int source = 0; source < online.length; source++) {
         if (!online[source].isNull(row)) {

@@ -99,6 +99,7 @@ final class ExportedGaps {
         (name, one) -> {
           GapSeries.Of its = gaps.of(one);
           its.quality().ifPresent(found -> add(qualityName(name), found));
+          its.shared().forEach(found -> add(found.key(), found));
           its.online().forEach(found -> add(found.key(), found));
           its.scanned().forEach(found -> describes.putIfAbsent(found.key(), name));
         });
@@ -110,7 +111,7 @@ final class ExportedGaps {
     if (!describes.isEmpty()) {
       throw new StatusException(
           StatusCode.NO_PERMISSION,
-          ("Cannot export the gaps of %s, because you may not read its @quality or an @online above it."
+          ("Cannot export the gaps of %s, because you may not read its qualities or an @online above it."
                   + " Ask for that privilege, or export only the points with --no-gaps.")
               .formatted(describes.values().iterator().next().path()));
     }

@@ -85,8 +85,8 @@ final class GapPanes {
   /** Adds a series, with its state before the first range. */
   void add(GapSeries.Of series, HeldValue state) {
     series
-        .quality()
-        .ifPresent(one -> tracks.putIfAbsent(one.key(), new Track(one, /* offline= */ false)));
+        .qualities()
+        .forEach(one -> tracks.putIfAbsent(one.key(), new Track(one, /* offline= */ false)));
     for (int source = 0; source < series.online().size(); source++) {
       SelectedSeries.Found one = series.online().get(source);
       tracks.putIfAbsent(one.key(), new Track(one, state.isOffline(source)));

@@ -39,16 +39,23 @@ public final class GapSeries {
   /**
    * The series that apply to one series.
    *
+   * @param shared each {@code @quality} above it
    * @param online from all levels above it
    */
   record Of(
       SelectedSeries.Found series,
       Optional<SelectedSeries.Found> quality,
+      List<SelectedSeries.Found> shared,
       List<SelectedSeries.Found> online,
       Optional<SelectedSeries.Found> sequence) {
+    /** Returns those whose bad qualities end a value. */
+    Stream<SelectedSeries.Found> qualities() {
+      return Stream.concat(quality.stream(), shared.stream());
+    }
+
     /** Returns those that a scan reads together with the series. */
     Stream<SelectedSeries.Found> scanned() {
-      return Stream.concat(quality.stream(), online.stream());
+      return Stream.concat(qualities(), online.stream());
     }
   }
 
@@ -62,8 +69,9 @@ public final class GapSeries {
       Set<String> paths = byDatabase.computeIfAbsent(one.database(), first -> new HashSet<>());
       paths.add(qualityPath(one));
       if (devices.add(one.series().device())) {
-        Quality.pathsAbove(one.series().device(), Quality.ONLINE).forEach(paths::add);
-        Quality.pathsAbove(one.series().device(), Quality.SEQUENCE).forEach(paths::add);
+        for (String name : Quality.OF_SOURCES) {
+          Quality.pathsAbove(one.series().device(), name).forEach(paths::add);
+        }
       }
     }
     Map<String, List<PathPattern>> patterns = new HashMap<>();
@@ -89,6 +97,9 @@ public final class GapSeries {
     return new Of(
         one,
         Optional.ofNullable(at(qualityPath(one))).filter(found -> Order.numeric(found.type())),
+        existing(Quality.sharedBy(one.key().device(), one.key().measurement()))
+            .filter(found -> Order.numeric(found.type()))
+            .toList(),
         existing(
                 isOnline
                     ? Stream.empty()

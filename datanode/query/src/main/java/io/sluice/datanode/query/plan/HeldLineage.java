@@ -30,7 +30,7 @@ record HeldLineage(HeldStates states, HeldTerm term, HeldAggregate aggregate) {
   private Stream<Lineage.Term> ofGaps(HeldStates.Input input) {
     GapSeries.Of gaps = input.gaps();
     return Stream.of(
-            gaps.quality().stream().map(one -> ofGap(one, Reach.Shape.STEP, input.series())),
+            gaps.qualities().map(one -> ofGap(one, Reach.Shape.STEP, input.series())),
             gaps.online().stream().map(one -> ofGap(one, Reach.Shape.STEP, one)),
             // A new last point makes the time since the previous one known.
             gaps.sequence().stream().map(one -> ofGap(one, Reach.Shape.LINE, one)),

@@ -95,7 +95,7 @@ final class HeldScan {
           new HeldRows.Input(
               found.type(),
               plan.place(found),
-              gaps.quality().map(plan::place).orElse(HeldRows.ABSENT),
+              gaps.qualities().map(plan::place).toList(),
               gaps.online().stream().map(plan::place).toList()));
     }
     return HeldRows.valueOf(numbers.get(found.key()), found.type());

@@ -37,7 +37,7 @@ record HeldStates(ClusterRegions regions, GapSeries gaps, Hold hold) {
       PointLookup.Row value = values.get(input.series().key());
       if (value != null) {
         state.takeValue(value.time(), value.value(), 0);
-        for (SelectedSeries.Found quality : input.gaps().quality().stream().toList()) {
+        for (SelectedSeries.Found quality : input.gaps().qualities().toList()) {
           takeQualities(state, quality, value.time(), marks.get(quality.key()));
         }
       }

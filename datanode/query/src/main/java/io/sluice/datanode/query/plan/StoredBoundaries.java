@@ -40,7 +40,8 @@ public final class StoredBoundaries {
   public boolean holdsValues(Found series) {
     GapSeries.Of its = gaps.of(series);
     return Boundary.holdsValues(
-        series.series(), its.scanned().findAny().isPresent() || its.sequence().isPresent());
+        series.series(),
+        its.quality().isPresent() || !its.online().isEmpty() || its.sequence().isPresent());
   }
 
   /** Returns the series that has the name of the qualities of another, whatever its type. */
@@ -68,6 +69,7 @@ public final class StoredBoundaries {
             .toList();
     Map<SeriesKey, Point> before = lastPoints(regions, read, TimeRange.before(time));
     Map<SeriesKey, Point> at = lastPoints(regions, read, new TimeRange(time, time));
+    Map<SeriesKey, Point> lastBad = lastBadShared(time, series);
     List<State> states = new ArrayList<>();
     for (Found one : series) {
       GapSeries.Of its = gaps.of(one);
@@ -87,9 +89,32 @@ public final class StoredBoundaries {
           its.online().stream()
               .map(online -> at.getOrDefault(online.key(), before.get(online.key())))
               .anyMatch(point -> point != null && !(Boolean) point.value());
-      states.add(new State(one, search.result(), offline));
+      Boundary boundary = search.result();
+      for (Found shared : its.shared()) {
+        boundary = boundary.endedBy(lastBad.get(shared.key()));
+      }
+      states.add(new State(one, boundary, offline));
     }
     return states;
+  }
+
+  /** Returns the last bad point before a time of each {@code @quality} above some series. */
+  private Map<SeriesKey, Point> lastBadShared(long time, List<Found> series)
+      throws StatusException {
+    Map<SeriesKey, Point> found = new HashMap<>();
+    for (Found shared :
+        series.stream().flatMap(one -> gaps.of(one).shared().stream()).distinct().toList()) {
+      descend(
+          shared,
+          TimeRange.before(time),
+          point -> {
+            if (point.isBad()) {
+              found.put(shared.key(), point);
+            }
+            return !point.isBad();
+          });
+    }
+    return found;
   }
 
   /** Returns the last point within a range of those series that have any. */

@@ -1,0 +1,27 @@
+package io.sluice.datanode.mqtt.outage;
+
+import io.sluice.storage.point.SeriesKey;
+
+/** What the node remembers about a series that MQTT messages have written. */
+final class Track {
+  final SeriesKey name;
+  final RestEvidence rests = new RestEvidence();
+
+  /** The source of its latest value. */
+  Publisher publisher;
+
+  /** Whether that value came with QoS 1 or 2. */
+  boolean queued;
+
+  /** The outage that has ended that value; null while it holds. */
+  Outage outage;
+
+  /** The timestamp and the hash of that value, if this process has stored it. */
+  long time = Long.MIN_VALUE;
+
+  int valueHash;
+
+  Track(SeriesKey name) {
+    this.name = name;
+  }
+}
