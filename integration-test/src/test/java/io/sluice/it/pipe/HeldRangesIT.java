@@ -81,7 +81,8 @@ class HeldRangesIT {
       statements.add(insert(path, "@online", "", 20, time -> "" + (RANDOM.nextInt(3) > 0)));
     }
     if (source % 3 != 0 && source % 2 == 0) {
-      statements.add(insert(path, "@quality", "", 30, time -> RANDOM.nextBoolean() ? "500" : "192"));
+      statements.add(
+          insert(path, "@quality", "", 30, time -> RANDOM.nextBoolean() ? "500" : "192"));
     }
     if (source % 4 == 0) {
       statements.add(

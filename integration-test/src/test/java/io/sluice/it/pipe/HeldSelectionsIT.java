@@ -212,6 +212,10 @@ class HeldSelectionsIT {
       insert(sql, device + ".pump(time, kw)", values);
       insert(sql, device + ".pump(time, kw@quality)", qualities);
       insert(sql, device + "(time, @online)", online);
+      if (source % 2 == 0) {
+        int ended = from + 50 * ((source / 2) % ((to - from) / 50));
+        insert(sql, device + "(time, @quality)", List.of("(%d, 500)".formatted(ended + 1)));
+      }
     }
   }
 

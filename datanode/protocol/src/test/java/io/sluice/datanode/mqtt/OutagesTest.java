@@ -1,7 +1,4 @@
 package io.sluice.datanode.mqtt;
-import io.sluice.datanode.session.Cursor;
-import io.sluice.datanode.session.Session;
-import java.time.ZoneOffset;
 
 import static io.netty.handler.codec.mqtt.MqttMessageType.CONNACK;
 import static io.netty.handler.codec.mqtt.MqttMessageType.CONNECT;
@@ -20,12 +17,15 @@ import io.netty.handler.codec.mqtt.MqttVersion;
 import io.sluice.common.config.BrokerUrl;
 import io.sluice.common.status.StatusCode;
 import io.sluice.datanode.rpc.PortSecurity;
+import io.sluice.datanode.session.Cursor;
+import io.sluice.datanode.session.Session;
 import io.sluice.storage.region.ApplyResult;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -152,14 +152,21 @@ class OutagesTest extends MqttFixture {
   /** Returns the changes of a held series, as {@code second=value}. */
   private String held(String series) throws Exception {
     List<String> changes = new ArrayList<>();
-    String query = "SELECT %s FROM root.p HOLD WHERE time >= %d AND time < %d".formatted(series, NOW_MS, NOW_MS + 100_000_000);
+    String query =
+        "SELECT %s FROM root.p HOLD WHERE time >= %d AND time < %d"
+            .formatted(series, NOW_MS, NOW_MS + 100_000_000);
     try (Session session = sessions.logIn("root", "root", "127.0.0.1", ZoneOffset.UTC)) {
       ((Cursor) session.execute(query, Session.NO_TIMEOUT))
           .read(
               block -> {
                 for (int row = 0; row < block.getPositionCount(); row++) {
                   long second = (block.getTimeByIndex(row) - NOW_MS + 500) / 1_000;
-                  changes.add(second + "=" + (block.getColumn(0).isNull(row) ? "-" : block.getColumn(0).getObject(row)));
+                  changes.add(
+                      second
+                          + "="
+                          + (block.getColumn(0).isNull(row)
+                              ? "-"
+                              : block.getColumn(0).getObject(row)));
                 }
                 return block.getPositionCount();
               });
