@@ -60,6 +60,7 @@ import io.sluice.datanode.pipe.copy.FingerprintReader;
 import io.sluice.datanode.problem.RestartWatch;
 import io.sluice.datanode.provision.Provisioning;
 import io.sluice.datanode.provision.ProvisioningException;
+import io.sluice.datanode.range.HeldSeriesStore;
 import io.sluice.datanode.replication.RegionHost;
 import io.sluice.datanode.rpc.ClientServer;
 import io.sluice.datanode.rpc.ProtocolSwitch;
@@ -167,7 +168,7 @@ public final class DataNode implements AutoCloseable {
     problems.set(ProblemCode.RESTARTING, restarts.check());
     var outages =
         new Outages(
-            regions.all,
+            new HeldSeriesStore(regions.all),
             node.settings.folder(Parameters.DN_SYSTEM_DIR),
             node.clock,
             WallClock.SYSTEM);

@@ -56,7 +56,7 @@ public final class OutageMarks {
   public record Mark(SeriesKey quality, long time) {}
 
   /** Finds some series by their names or aliases, in regions that hide nothing. */
-  public OutageMarks(ClusterRegions regions, Set<SeriesKey> names) throws StatusException {
+  OutageMarks(ClusterRegions regions, Set<SeriesKey> names) throws StatusException {
     this.regions = regions;
     Map<List<String>, List<String>> levels = new HashMap<>();
     for (String device : names.stream().map(SeriesKey::device).distinct().toList()) {

@@ -66,6 +66,19 @@ class HeldSummariesTest {
   }
 
   @Test
+  void aLateSharedQualityAndItsWithdrawalChangeTheWindowsUpToTheNextPoint() throws Exception {
+    Summaries.Query query = db.create("", HOURS);
+    insert("plc.p.running", "(@0, true), (@25, true)");
+    query.runAt(30);
+    insert("plc.@quality", "(@5, 500)");
+    query.runAt(40);
+    assertThat(results()).isEqualTo("0=5.0,0.5 10=,0.0 20=5.0,0.5 30=10.0,1.0");
+    insert("plc.@quality", "(@5, 192)");
+    query.runAt(50);
+    assertThat(results()).startsWith("0=10.0,1.0 10=10.0,1.0 20=10.0,1.0");
+  }
+
+  @Test
   void aLateNanAndItsCorrectionChangeTheWindowsUpToTheNextPoint() throws Exception {
     Summaries.Query query = db.create("", HOURS.replace("running", "kw"));
     insert("plc.p.kw", "(@0, 1.0), (@25, 1.0)");

@@ -12,6 +12,7 @@ import io.sluice.datanode.lineprotocol.LineWriter;
 import io.sluice.datanode.mqtt.outage.Outages;
 import io.sluice.datanode.mqtt.payload.PayloadParser;
 import io.sluice.datanode.mqtt.rule.Rules;
+import io.sluice.datanode.range.HeldSeriesStore;
 import io.sluice.datanode.rights.Account;
 import io.sluice.datanode.routing.FakeRegionAccess;
 import io.sluice.datanode.session.Cursor;
@@ -70,7 +71,7 @@ abstract class MqttFixture {
   MqttService service(long timeoutMs) throws StatusException {
     LineWriter lines =
         new LineWriter(sessions.precision(), cluster.meters, nowMs::get, elapsedMs::get);
-    outages = new Outages(cluster, directory, elapsedMs::get, nowMs::get);
+    outages = new Outages(new HeldSeriesStore(cluster), directory, elapsedMs::get, nowMs::get);
     threads = opened(new IngestThreads(4, syncWindowMs, elapsedMs::get));
     return new MqttService(
         new MqttOptions(MESSAGE_BYTES_MAX, 2L * MESSAGE_BYTES_MAX, timeoutMs),

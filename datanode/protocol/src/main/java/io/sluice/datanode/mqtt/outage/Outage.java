@@ -54,7 +54,7 @@ final class Outage implements Outages.Task {
   @Override
   public boolean run() throws StatusException {
     Set<SeriesKey> names = names();
-    var stored = new OutageMarks(all.regions, names);
+    OutageMarks stored = all.store.outageOf(names);
     synchronized (all) {
       for (Track track : tracks) {
         boolean exists = stored.find(track.name) != null;

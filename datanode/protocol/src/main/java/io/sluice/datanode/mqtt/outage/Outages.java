@@ -1,19 +1,15 @@
 package io.sluice.datanode.mqtt.outage;
 
 import io.sluice.common.collect.LastUsed;
-import io.sluice.common.feature.Feature;
 import io.sluice.common.file.FileTrouble;
 import io.sluice.common.net.RefusalLog;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.thread.Backoff;
 import io.sluice.common.time.MonotonicClock;
-import io.sluice.common.time.Sampling;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.WallClock;
-import io.sluice.datanode.routing.ClusterRegions;
-import io.sluice.datanode.routing.SamplingWrites;
+import io.sluice.datanode.range.HeldSeriesStore;
 import io.sluice.datanode.write.WriteOutcome;
-import io.sluice.storage.point.SamplingUpdate;
 import io.sluice.storage.point.SeriesKey;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -50,7 +46,7 @@ public final class Outages implements AutoCloseable {
 
   private static final String BROKER = "broker";
 
-  final ClusterRegions regions;
+  final HeldSeriesStore store;
   final TimePrecision precision;
   final MonotonicClock clock;
   final Map<SeriesKey, Track> tracks = new HashMap<>();
@@ -80,15 +76,10 @@ public final class Outages implements AutoCloseable {
     boolean run() throws StatusException;
   }
 
-  /**
-   * Begins the outage for the time since the previous process.
-   *
-   * @param regions without the restrictions of a user
-   */
-  public Outages(
-      ClusterRegions regions, Path directory, MonotonicClock clock, WallClock wallClock) {
-    this.regions = regions;
-    this.precision = regions.precision();
+  /** Begins the outage for the time since the previous process. */
+  public Outages(HeldSeriesStore store, Path directory, MonotonicClock clock, WallClock wallClock) {
+    this.store = store;
+    this.precision = store.precision();
     this.clock = clock;
     this.wallClock = wallClock;
     this.logged = new RefusalLog(clock);
@@ -234,12 +225,9 @@ public final class Outages implements AutoCloseable {
 
   /** Corrects the decision that a series is sampled. */
   void sentOnChange(SeriesKey name) {
-    var update = SamplingUpdate.of(name, Sampling.onChange(Sampling.SetBy.MQTT));
     tasks.add(
         () -> {
-          if (regions.features().supports(Feature.SAMPLING)) {
-            SamplingWrites.store(regions, List.of(update));
-          }
+          store.correctSampling(name);
           return true;
         });
   }

@@ -104,7 +104,7 @@ final class Reconnection implements Outages.Task {
   }
 
   private void conclude() throws StatusException {
-    var stored = new OutageMarks(all.regions, outage.names());
+    OutageMarks stored = all.store.outageOf(outage.names());
     Map<SeriesKey, Point> last = stored.lastPoints(TimeRange.ALL);
     boolean overflowed = viaBroker && queuedMessages >= BROKER_QUEUE_MAX;
     boolean onlyLate;
