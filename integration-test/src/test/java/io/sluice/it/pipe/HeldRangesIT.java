@@ -81,8 +81,10 @@ class HeldRangesIT {
       statements.add(insert(path, "@online", "", 20, time -> "" + (RANDOM.nextInt(3) > 0)));
     }
     if (source % 3 != 0 && source % 2 == 0) {
+      long time = WRITTEN.first() + (source * 7L + statements.size()) % 60;
       statements.add(
-          insert(path, "@quality", "", 30, time -> RANDOM.nextBoolean() ? "500" : "192"));
+          "INSERT INTO %s(time, @quality) VALUES (%d, 500), (%d, 192)"
+              .formatted(path, time, time + 9));
     }
     if (source % 4 == 0) {
       statements.add(

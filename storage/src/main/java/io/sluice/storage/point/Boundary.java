@@ -89,7 +89,9 @@ public record Boundary(
           new Write(/* isQuality= */ true, time, QualityMarks.add(base, QualityMarks.REPEATED)));
     } else if (qualityAt == null && quality != null) {
       boolean known = repeats || valueAt != null;
-      if (!known || !Quality.isUnknown(quality.number())) {
+      // A bad quality that precedes the value is outdated, also if a shared one has ended that.
+      boolean current = !known && (value == null || quality.time() >= value.time());
+      if (current || !quality.isBad()) {
         writes.add(new Write(/* isQuality= */ true, time, plainQuality()));
       }
     }

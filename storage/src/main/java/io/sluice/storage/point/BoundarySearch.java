@@ -80,8 +80,9 @@ public final class BoundarySearch {
     if (earlier.quality() != null) {
       takeQuality(earlier.quality());
     }
-    if (earlier.ending() != null) {
-      takeQuality(earlier.ending());
+    // It can be a shared quality, which no good quality of the series overwrites.
+    if (earlier.ending() != null && (ending == null || ending.time() < earlier.ending().time())) {
+      ending = earlier.ending();
     }
   }
 
