@@ -1614,6 +1614,8 @@ struct SeriesQuery {
   6: optional bool deleted
   /** Only the series of devices that this cluster's pipes have written. Version 0.2.0 ignores it. */
   7: optional string broughtBy
+  /** See StoredPatterns. Versions before 0.7.0 ignore it, and use the widened patterns of field 2. */
+  8: optional list<string> exactPatterns
 }
 struct SeriesRow {
   1: required string device
@@ -2027,6 +2029,8 @@ struct RemovalHistoryReq {
   3: required i64 afterIndex
   4: required i64 afterEpoch
   5: required i64 knownDeletion
+  /** As in SeriesQuery. */
+  6: optional list<string> exactPatterns
 }
 
 /** See DeletionEffect. */
@@ -2069,6 +2073,8 @@ service DataNodeService {
   Status takeCatalog(1: i64 version)
   /** This node's copy of the catalog, if it is later than that version. Since 0.7.0. */
   CatalogResp laterCatalog(1: i64 version)
+  /** Like takeCatalog, but fails while the other DataNodes have not heard of this one. Since 0.7.0. */
+  Status announceNode(1: i64 version)
   Status createRegion(1: CreateRegionReq req)
   Status deleteRegion(1: string regionUuid)
   /** At the leader of a shared log: records that a region has ended, even if it has never begun. */

@@ -24,6 +24,7 @@ final class BoundedLexer extends SqlLexer {
   static final int TREE_TOKENS_MAX = 1 << 17;
 
   private final Products products = new Products(this);
+  private final PathNodes nodes = new PathNodes(this);
   private int depth;
   private int treeTokens;
 
@@ -37,7 +38,9 @@ final class BoundedLexer extends SqlLexer {
   public Token nextToken() {
     // ANTLR remembers that it has reached the end, although Products may have moved back since.
     _hitEOF = _input.LA(1) == CharStream.EOF;
-    Token token = products.parted(super.nextToken());
+    Token node = nodes.read();
+    Token token = node == null ? products.parted(super.nextToken()) : products.whole(node);
+    nodes.follow(token);
     if (token.getType() == LPAREN && ++depth > DEPTH_MAX) {
       throw refusal(token, "parentheses are nested more than " + DEPTH_MAX + " levels deep");
     }

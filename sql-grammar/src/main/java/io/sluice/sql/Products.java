@@ -45,6 +45,11 @@ final class Products {
         cut(word, star, typeOf(text.substring(0, star)));
       }
     }
+    return whole(token);
+  }
+
+  /** Returns a token that is no product. */
+  Token whole(Token token) {
     before = token.getType();
     return token;
   }

@@ -12,6 +12,13 @@ public final class SqlComments {
   private static final Pattern DOUBLE_MINUS =
       Pattern.compile("(?<=[\\p{L}\\p{N}_`)*])--[\\p{L}_`(]|--\\.?\\d");
 
+  private static final String ROOT = "root.";
+
+  /** The names of a path can have two hyphens. */
+  private static final Pattern PATH =
+      Pattern.compile(
+          "(?<![\\p{L}\\p{N}_])root(?:\\.(?:[\\p{L}\\p{N}_$@#{}:*-]++|(?:`[^`]*+`)++))++");
+
   private SqlComments() {}
 
   /**
@@ -24,12 +31,16 @@ public final class SqlComments {
     }
     char[] text = sql.toCharArray();
     Matcher doubleMinus = DOUBLE_MINUS.matcher(sql).useTransparentBounds(true);
+    Matcher path = PATH.matcher(sql).useTransparentBounds(true);
     boolean operandMayPrecede = false;
     int at = 0;
     while (at >= 0 && at < text.length) {
       char c = text[at];
       if (sql.startsWith("/*", at)) {
         at = blank(text, at, after(sql, "*/", at + 2));
+      } else if (sql.startsWith(ROOT, at) && path.region(at, text.length).lookingAt()) {
+        operandMayPrecede = true;
+        at = path.end();
       } else if (sql.startsWith("--", at)
           && !(operandMayPrecede && doubleMinus.region(at, text.length).lookingAt())) {
         at = blank(text, at, endOfLine(text, at));
@@ -39,6 +50,13 @@ public final class SqlComments {
       }
     }
     return new String(text);
+  }
+
+  /** Returns whether a text ends within a path, where two hyphens begin no comment. */
+  public static boolean endsInPath(String sql) {
+    // A further letter continues the last node, or begins one.
+    String continued = sql + "x";
+    return PATH.matcher(continued).results().anyMatch(path -> path.end() == continued.length());
   }
 
   /** Returns the index after the next {@code mark}, or -1 if there is none. */

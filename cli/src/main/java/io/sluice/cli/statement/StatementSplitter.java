@@ -20,11 +20,16 @@ public final class StatementSplitter {
     BLOCK_COMMENT
   }
 
+  private static final String ROOT = "root.";
+
   private final StringBuilder text = new StringBuilder();
   private Mode mode = Mode.PLAIN;
 
   /** The last character, if it may begin a comment or end one; else 0. */
   private char before;
+
+  /** The index in {@link #text} of the word that is being read. */
+  private int wordStart;
 
   private int line = 1;
   private int beginLine = 1;
@@ -76,12 +81,14 @@ public final class StatementSplitter {
       case NAME_QUOTED -> readQuoted(c, '`');
       case LINE_COMMENT -> {
         append(c == '\n' ? c : ' ', false);
+        wordStart = text.length();
         if (c == '\n') {
           mode = Mode.PLAIN;
         }
       }
       case BLOCK_COMMENT -> {
         append(c == '\n' ? c : ' ', false);
+        wordStart = text.length();
         if (before == '*' && c == '/') {
           mode = Mode.PLAIN;
           before = 0;
@@ -93,7 +100,7 @@ public final class StatementSplitter {
   }
 
   private void readPlain(char c) {
-    if ((before == '-' && c == '-') || (before == '/' && c == '*')) {
+    if ((before == '-' && c == '-' && !inPath()) || (before == '/' && c == '*')) {
       text.setCharAt(text.length() - 1, ' ');
       append(' ', false);
       mode = c == '-' ? Mode.LINE_COMMENT : Mode.BLOCK_COMMENT;
@@ -110,6 +117,15 @@ public final class StatementSplitter {
       mode = Mode.NAME_QUOTED;
     }
     append(c, !Character.isWhitespace(c));
+    if (!Character.isLetterOrDigit(c) && c < 0x80 && "_$@#{}:-*.`".indexOf(c) < 0) {
+      wordStart = text.length();
+    }
+  }
+
+  /** Returns whether the text ends in a path, whose names can have two hyphens. */
+  private boolean inPath() {
+    return text.length() > wordStart + ROOT.length()
+        && text.substring(wordStart, wordStart + ROOT.length()).equals(ROOT);
   }
 
   private void readQuoted(char c, char quote) {
@@ -131,6 +147,7 @@ public final class StatementSplitter {
   private Optional<StatementText> take() {
     String whole = text.toString().strip();
     text.setLength(0);
+    wordStart = 0;
     before = 0;
     boolean any = !whole.isEmpty();
     begun = false;

@@ -70,4 +70,12 @@ class StatementSplitterTest {
     assertThat(splitter.isOpen()).isFalse();
     assertThat(splitter.isPending()).isFalse();
   }
+
+  @Test
+  void twoHyphensInAPathBeginNoComment() {
+    assertThat(
+            new StatementSplitter().read("DELETE DATABASE root.`a b`.c--d; FLUSH root.a -- x\n;"))
+        .extracting(StatementText::text)
+        .containsExactly("DELETE DATABASE root.`a b`.c--d", "FLUSH root.a");
+  }
 }

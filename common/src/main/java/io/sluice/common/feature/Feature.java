@@ -76,6 +76,7 @@ public enum Feature {
   SETTLED_ROWS(7, "the record of the rows that a sender may repeat"),
   SOURCE_HORIZONS(7, "the record of how far senders are complete"),
   SELECTED_GAPS(7, "pipes that send the gaps of their series, and the state at their start time"),
+  QUOTED_NAMES(7, "wildcards that match names in backquotes"),
   SAMPLING(7, "the sampling of series"),
   CLUSTER_SECRET(7, "the cluster secret"),
   UNLISTED_ADDRESSES(7, "the refusal of senders without a user at a cloud with an authority");

@@ -9,8 +9,9 @@ import java.util.regex.Pattern;
 /**
  * A path or path pattern of the tree model, as nodes: {@code root.vehicle.*.s1}. A node {@code *}
  * matches exactly one node, {@code **} one or more; inside a node {@code *} matches any run of
- * characters. A node that is not a plain identifier is kept with its back-quotes, so that the text
- * form splits back into the same nodes. Immutable.
+ * characters of a name. A node that is not a plain identifier is kept with its back-quotes, so that
+ * the text form splits back into the same nodes. Store and send patterns with {@link
+ * StoredPatterns}. Immutable.
  */
 public final class PathPattern {
   private static final Pattern PLAIN = Pattern.compile("[\\p{L}\\p{N}_$@#{}:\\-]+");
@@ -25,15 +26,18 @@ public final class PathPattern {
 
   private final List<String> nodes;
 
-  private PathPattern(List<String> nodes) {
+  private final boolean skipsQuoted;
+
+  private PathPattern(List<String> nodes, boolean skipsQuoted) {
     this.nodes = nodes;
+    this.skipsQuoted = skipsQuoted && nodes.stream().anyMatch(PathPattern::isAnchored);
     if (this.nodes.isEmpty()) {
       throw new IllegalArgumentException("a path has at least one node");
     }
   }
 
   public static PathPattern of(List<String> nodes) {
-    return new PathPattern(List.copyOf(nodes));
+    return new PathPattern(List.copyOf(nodes), false);
   }
 
   /**
@@ -97,12 +101,35 @@ public final class PathPattern {
 
   /** Appends a node. The result shares the other nodes, so its size does not depend on them. */
   public PathPattern child(String node) {
-    return new PathPattern(new Appended(nodes, node));
+    return new PathPattern(new Appended(nodes, node), skipsQuoted);
   }
 
   /** Replaces the last node, and shares the others. */
   public PathPattern sibling(String node) {
-    return new PathPattern(new Appended(nodes.subList(0, nodes.size() - 1), node));
+    return new PathPattern(new Appended(nodes.subList(0, nodes.size() - 1), node), skipsQuoted);
+  }
+
+  /** Returns the pattern of the first nodes. */
+  public PathPattern prefix(int size) {
+    return new PathPattern(nodes.subList(0, size), skipsQuoted);
+  }
+
+  /**
+   * Returns this pattern with the meaning that it has in IoTDB, and had before version 0.7.0:
+   * {@code pump*} and {@code *pump} match no name in back-quotes (ADR 134).
+   */
+  public PathPattern skippingQuoted() {
+    return new PathPattern(nodes, true);
+  }
+
+  /** Returns whether this matches less than its text says; see {@link #skippingQuoted}. */
+  public boolean skipsQuoted() {
+    return skipsQuoted;
+  }
+
+  /** Returns whether a node has a wildcard, and fixes the start or the end of a name. */
+  static boolean isAnchored(String node) {
+    return wild(node) && !(node.startsWith("*") && node.endsWith("*"));
   }
 
   private static final class Appended extends AbstractList<String> implements RandomAccess {
@@ -153,26 +180,11 @@ public final class PathPattern {
   }
 
   /**
-   * Like {@link #matches(List)}, but a wildcard within a node ignores back-quotes, so that {@code
-   * pump*} also matches {@code `pump 2`}. Stored patterns and those of SQL keep the other meaning.
+   * Compares the nodes of a path or of another pattern.
+   *
+   * @param mayBeQuoted whether the wildcards of {@code path} also stand for names in back-quotes
    */
-  public boolean matchesNames(List<String> path) {
-    return matches(path, true);
-  }
-
-  /** Returns a pattern that matches at least the paths whose names this one matches. */
-  public PathPattern aroundNames() {
-    return of(
-        nodes.stream()
-            .map(
-                node ->
-                    wild(node)
-                        ? (node.startsWith("*") ? "" : "*") + node + (node.endsWith("*") ? "" : "*")
-                        : node)
-            .toList());
-  }
-
-  private boolean matches(List<String> path, boolean byName) {
+  private boolean matches(List<String> path, boolean mayBeQuoted) {
     int at = 0;
     int from = 0;
     // After a mismatch, the last ** takes one more node. Earlier ones never need to.
@@ -185,7 +197,8 @@ public final class PathPattern {
         retryFrom = ++from;
       } else if (node != null
           && !path.get(from).equals(ANY_NODES)
-          && nodeMatches(node, byName && wild(node) ? nameOf(path.get(from)) : path.get(from))) {
+          && !(mayBeQuoted && skipsQuoted && isAnchored(node) && wild(path.get(from)))
+          && nodeMatches(node, path.get(from))) {
         at++;
         from++;
       } else if (retryAt >= 0) {
@@ -205,7 +218,7 @@ public final class PathPattern {
 
   /** Whether this pattern matches every path that {@code other} matches; false when unsure. */
   public boolean includes(PathPattern other) {
-    return matches(other.nodes);
+    return matches(other.nodes, !other.skipsQuoted);
   }
 
   /** Whether some path could match both; true when unsure. */
@@ -218,7 +231,7 @@ public final class PathPattern {
       boolean[] next = new boolean[count + 1];
       for (int i = 0; i < count; i++) {
         String theirs = other.nodes.get(i);
-        if (reached[i] && nodesOverlap(mine, theirs)) {
+        if (reached[i] && nodesOverlap(mine, other, theirs)) {
           next[i + 1] = true;
           next[i] |= theirs.equals(ANY_NODES);
           reached[i + 1] |= mine.equals(ANY_NODES);
@@ -229,9 +242,9 @@ public final class PathPattern {
     return reached[count];
   }
 
-  private static boolean nodesOverlap(String one, String other) {
+  private boolean nodesOverlap(String one, PathPattern pattern, String other) {
     if (!wild(one)) {
-      return nodeMatches(other, one);
+      return pattern.nodeMatches(other, one);
     }
     if (!wild(other)) {
       return nodeMatches(one, other);
@@ -257,14 +270,14 @@ public final class PathPattern {
     return true;
   }
 
-  private static boolean nodeMatches(String pattern, String node) {
+  private boolean nodeMatches(String pattern, String node) {
     if (pattern.equals("*") || pattern.equals(node)) {
       return true;
     }
-    if (pattern.startsWith("`") || pattern.indexOf('*') < 0) {
+    if (!wild(pattern) || (skipsQuoted && node.startsWith("`") && isAnchored(pattern))) {
       return false;
     }
-    return globMatches(pattern, node);
+    return globMatches(pattern, nameOf(node));
   }
 
   private static boolean globMatches(String glob, String text) {
@@ -287,7 +300,9 @@ public final class PathPattern {
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof PathPattern that && nodes.equals(that.nodes);
+    return other instanceof PathPattern that
+        && skipsQuoted == that.skipsQuoted
+        && nodes.equals(that.nodes);
   }
 
   @Override

@@ -1,6 +1,6 @@
 package io.sluice.common.pipe;
 
-import io.sluice.common.path.PathPattern;
+import io.sluice.common.path.StoredPatterns;
 import io.sluice.common.rpc.CreatePipeReq;
 import io.sluice.common.rpc.PipeInfo;
 import io.sluice.common.rpc.PipeScopeInfo;
@@ -50,7 +50,7 @@ public final class PipeScopeConverter {
   }
 
   private static PipeSelection selection(List<String> patterns, TimeRange times, boolean addsGaps) {
-    var named = new PipeSelection(patterns.stream().map(PathPattern::parse).toList(), times);
+    var named = new PipeSelection(StoredPatterns.read(patterns), times);
     return addsGaps ? named.withGaps() : named;
   }
 
@@ -77,6 +77,6 @@ public final class PipeScopeConverter {
   }
 
   private static List<String> patterns(PipeSelection selection) {
-    return selection.patterns().stream().map(PathPattern::toString).toList();
+    return StoredPatterns.write(selection.patterns());
   }
 }

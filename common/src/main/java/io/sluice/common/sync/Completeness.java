@@ -1,6 +1,7 @@
 package io.sluice.common.sync;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.path.StoredPatterns;
 import io.sluice.common.time.ImplausibleTimes;
 import java.util.List;
 
@@ -27,14 +28,15 @@ public record Completeness(
 
   /** Returns this report with the receiver's paths. If it is too large, it claims less. */
   public Completeness forReceiver(PathPrefix prefix) {
-    List<String> patterns = selection.stream().map(one -> prefix.map(one.toString())).toList();
+    List<String> patterns =
+        selection.stream().map(one -> prefix.map(StoredPatterns.write(one))).toList();
     long limited = regions.stream().filter(one -> !one.limits().byPath().isEmpty()).count();
     int share = (int) Math.min(TimeLimits.BYTES_MAX, LIMIT_BYTES_MAX / Math.max(1, limited));
     return new Completeness(
         clockMs,
         patterns.stream().mapToLong(String::length).sum() > SELECTION_CHARS_MAX
             ? List.of()
-            : patterns.stream().map(PathPattern::parse).toList(),
+            : StoredPatterns.read(patterns),
         regions.stream()
             .map(
                 one ->

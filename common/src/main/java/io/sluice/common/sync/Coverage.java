@@ -1,7 +1,7 @@
 package io.sluice.common.sync;
 
-import io.sluice.common.path.PathPattern;
 import io.sluice.common.path.PatternSet;
+import io.sluice.common.path.StoredPatterns;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.TimeScale;
 import java.io.ByteArrayOutputStream;
@@ -72,7 +72,7 @@ public record Coverage(
     try (var out = new DataOutputStream(bytes)) {
       writeTexts(out, prefix.nodes());
       out.writeUTF(database);
-      writeTexts(out, selection.patterns().stream().map(PathPattern::toString).toList());
+      writeTexts(out, StoredPatterns.write(selection.patterns()));
       out.writeLong(selection.times().first());
       out.writeLong(selection.times().last());
       writeTexts(out, quarantined);
@@ -90,8 +90,7 @@ public record Coverage(
           new PathPrefix(readTexts(in)),
           in.readUTF(),
           new PipeSelection(
-              readTexts(in).stream().map(PathPattern::parse).toList(),
-              new TimeRange(in.readLong(), in.readLong())),
+              StoredPatterns.read(readTexts(in)), new TimeRange(in.readLong(), in.readLong())),
           readTexts(in),
           in.readLong());
     } catch (IllegalArgumentException e) {

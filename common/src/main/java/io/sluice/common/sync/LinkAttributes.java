@@ -1,6 +1,7 @@
 package io.sluice.common.sync;
 
 import io.sluice.common.feature.Feature;
+import io.sluice.common.path.StoredPatterns;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Map;
@@ -61,11 +62,27 @@ public record LinkAttributes(Map<String, String> texts) {
         .isPresent();
   }
 
-  /** Returns the texts that this version knows. */
+  /** Returns the stored form of attributes that a statement specifies. */
+  public LinkAttributes withMarkedPatterns() {
+    Map<String, String> marked = new TreeMap<>(texts);
+    Stream.of(SinkAttribute.values())
+        .filter(attribute -> attribute.is(SinkAttribute.Trait.PATTERNS))
+        .forEach(
+            each -> marked.computeIfPresent(each.key(), (key, text) -> StoredPatterns.mark(text)));
+    return new LinkAttributes(marked);
+  }
+
+  /** Returns the texts that this version knows, as a statement specifies them. */
   public Map<SinkAttribute, String> byAttribute() {
     return Stream.of(SinkAttribute.values())
         .filter(this::names)
-        .collect(Collectors.toMap(each -> each, this::get));
+        .collect(
+            Collectors.toMap(
+                each -> each,
+                each ->
+                    each.is(SinkAttribute.Trait.PATTERNS)
+                        ? StoredPatterns.unmark(get(each))
+                        : get(each)));
   }
 
   /** Returns the feature of the highest level that the texts require. */

@@ -4,6 +4,7 @@ import io.sluice.common.config.ByteBudget;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.path.PatternList;
+import io.sluice.common.path.StoredPatterns;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -47,7 +48,8 @@ public record LinkPolicy(
             parse(
                     attributes,
                     SinkAttribute.PRIORITY,
-                    text -> parsePatterns(text, BacklogOrder.PRIORITIES_MAX))
+                    text ->
+                        StoredPatterns.interpret(parsePatterns(text, BacklogOrder.PRIORITIES_MAX)))
                 .orElse(List.of())),
         parse(attributes, SinkAttribute.PRIORITY_LINGER_MS, LinkPolicy::parseLinger),
         parse(attributes, SinkAttribute.BYTE_BUDGET, ByteBudget::parse),

@@ -2,6 +2,7 @@ package io.sluice.common.sync;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.path.PatternList;
+import io.sluice.common.path.StoredPatterns;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,7 +20,12 @@ public record ManagedSelection(List<PathPattern> patterns) {
    * @throws IllegalArgumentException with a message that names the attribute, if it is invalid
    */
   public static Optional<ManagedSelection> of(LinkAttributes attributes) {
-    return LinkPolicy.parse(attributes, SinkAttribute.MANAGED_SELECTION, ManagedSelection::parse);
+    return LinkPolicy.parse(attributes, SinkAttribute.MANAGED_SELECTION, ManagedSelection::read);
+  }
+
+  /** Reads the attribute as it is stored. */
+  public static ManagedSelection read(String stored) {
+    return new ManagedSelection(StoredPatterns.interpret(parsePatterns(stored)));
   }
 
   /** Reads a list of patterns like {@link #parsePatterns}. */
@@ -45,6 +51,14 @@ public record ManagedSelection(List<PathPattern> patterns) {
   public boolean includes(PathPattern wanted) {
     return patterns.contains(wanted)
         || patterns.stream().anyMatch(allowed -> allowed.includes(wanted));
+  }
+
+  /**
+   * Returns whether a pattern is outside only because this selection is from a version before
+   * 0.7.0, and skips names in back-quotes.
+   */
+  public boolean lacksQuotedNamesOf(PathPattern wanted) {
+    return !includes(wanted) && includes(wanted.skippingQuoted());
   }
 
   @Override

@@ -3,7 +3,6 @@ package io.sluice.common.sync;
 import io.sluice.common.path.PathPattern;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * The nodes that a pipe inserts after {@code root} in every path that it sends.
@@ -49,28 +48,6 @@ public record PathPrefix(List<String> nodes) {
       nodes.add(canonicalNode(text, node));
     }
     return new PathPrefix(nodes);
-  }
-
-  /** Like {@link #parse}, and requires back-quotes around a node with a hyphen, as SQL does. */
-  public static PathPrefix parseSql(String text) {
-    PathPrefix prefix = parse(text);
-    for (String node : PathPattern.split(text)) {
-      if (hasUnquotedHyphen(node)) {
-        throw illegal(text, "the node " + node + " must be enclosed in back-quotes");
-      }
-    }
-    return prefix;
-  }
-
-  private static boolean hasUnquotedHyphen(String node) {
-    return node.contains("-") && !node.startsWith("`");
-  }
-
-  /** Returns the text that {@link #parseSql} accepts. */
-  public String toSql() {
-    return nodes.stream()
-        .map(node -> hasUnquotedHyphen(node) ? ".`" + node + "`" : "." + node)
-        .collect(Collectors.joining("", ROOT, ""));
   }
 
   private static String canonicalNode(String text, String node) {

@@ -7,6 +7,7 @@ import io.sluice.common.value.GapPatterns;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -41,6 +42,11 @@ public record PipeSelection(
   /** Returns this selection together with the gaps and qualities of its series (ADR 129). */
   public PipeSelection withGaps() {
     return new PipeSelection(patterns, times, GapPatterns.of(patterns));
+  }
+
+  /** Returns this selection with each pattern replaced, and without added series. */
+  public PipeSelection map(UnaryOperator<PathPattern> change) {
+    return new PipeSelection(patterns.stream().map(change).toList(), times);
   }
 
   /** Returns whether {@link #withGaps} has added series. */

@@ -1,6 +1,7 @@
 package io.sluice.common.sync;
 
 import io.sluice.common.feature.Feature;
+import io.sluice.common.path.StoredPatterns;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +31,7 @@ public enum SinkAttribute {
   LINGER_MS(
       SinkValues::linger, "0", Feature.STREAMED_ROWS, Trait.FIELD, Trait.REMOTE, Trait.NUMBER),
   BACKLOG_ORDER(SinkValues::backlogOrder, "", Feature.DEFERRED_BACKLOGS, Trait.REMOTE),
-  PRIORITY(String::strip, "", Feature.DEFERRED_BACKLOGS, Trait.REMOTE),
+  PRIORITY(String::strip, "", Feature.DEFERRED_BACKLOGS, Trait.REMOTE, Trait.PATTERNS),
   PRIORITY_LINGER_MS(String::strip, "", Feature.PRIORITY_LINGER, Trait.REMOTE),
   BYTE_BUDGET(String::strip, "", Feature.LINK_POLICIES, Trait.REMOTE),
   RATE_SCHEDULE(String::strip, "", Feature.LINK_POLICIES, Trait.REMOTE),
@@ -39,7 +40,7 @@ public enum SinkAttribute {
   PROXY_USER(text -> text, "", Feature.LINK_POLICIES),
   PROXY_PASSWORD(text -> text, "", Feature.LINK_POLICIES, Trait.SECRET),
   FREE_DELIVERED(SinkValues::freeDelivered, "", Feature.FREE_DELIVERED, Trait.REMOTE),
-  MANAGED_SELECTION(String::strip, "", Feature.SENDER_MANAGEMENT),
+  MANAGED_SELECTION(String::strip, "", Feature.SENDER_MANAGEMENT, Trait.PATTERNS),
   MANAGED_KINDS(ManagedKind::normalize, "", Feature.MANAGED_KINDS);
 
   /** IoTDB's name for a host that is an IPv4 address. */
@@ -62,6 +63,8 @@ public enum SinkAttribute {
     REMOTE,
     /** It is shown without quotes. */
     NUMBER,
+    /** It lists patterns, which are stored as {@link StoredPatterns} describes. */
+    PATTERNS,
     /** It is never shown. */
     SECRET
   }

@@ -148,7 +148,7 @@ public final class Conversions {
     return "ALTER TIMESERIES " + spelled + " SET DATA TYPE " + type;
   }
 
-  /** A path can have a hyphen without backquotes, but a statement would read it as a minus. */
+  /** The statement may be meant for a sender before 0.7.0, which reads a hyphen as a minus. */
   private static String spelling(String node) {
     return node.contains("-") && !node.startsWith("`") ? "`" + node + "`" : node;
   }

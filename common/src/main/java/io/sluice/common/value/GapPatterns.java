@@ -35,7 +35,7 @@ public final class GapPatterns {
 
   private static Stream<PathPattern> sourcesOf(PathPattern pattern) {
     return IntStream.range(2, pattern.nodes().size())
-        .mapToObj(size -> PathPattern.of(pattern.nodes().subList(0, size)))
+        .mapToObj(pattern::prefix)
         .flatMap(level -> Stream.of(level.child(Quality.ONLINE), level.child(Quality.SEQUENCE)));
   }
 }

@@ -2,7 +2,6 @@ package io.sluice.common.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 
@@ -46,11 +45,9 @@ class PathPrefixTest {
   }
 
   @Test
-  void aStatementMustQuoteANodeWithAHyphen() {
-    assertThatThrownBy(() -> PathPrefix.parseSql("root.site-18"))
-        .hasMessageContaining("back-quotes");
-    PathPrefix quoted = PathPrefix.parseSql("root.`site-18`.a");
-    assertThat(quoted.toSql()).isEqualTo("root.`site-18`.a");
-    assertThat(PathPrefix.parse(quoted.toString())).isEqualTo(quoted);
+  void aNodeWithAHyphenNeedsNoBackquotes() {
+    assertThat(PathPrefix.parse("root.`site-18`.a"))
+        .hasToString("root.site-18.a")
+        .isEqualTo(PathPrefix.parse("root.site-18.a"));
   }
 }

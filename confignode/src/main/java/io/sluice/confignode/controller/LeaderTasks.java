@@ -21,12 +21,12 @@ import io.sluice.common.thread.Backoff;
 import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
-import io.sluice.confignode.core.command.AddGapSeries;
 import io.sluice.confignode.core.command.Command;
 import io.sluice.confignode.core.command.NodeCommand;
 import io.sluice.confignode.core.command.PipeRequest;
 import io.sluice.confignode.core.command.RegionCommand;
 import io.sluice.confignode.core.command.RemovalCommand;
+import io.sluice.confignode.core.command.WidenSelections;
 import io.sluice.confignode.core.metadata.ContinuousQuery;
 import io.sluice.confignode.core.statement.MilestoneListener;
 import io.sluice.confignode.problems.ProblemMonitor;
@@ -332,16 +332,16 @@ public final class LeaderTasks implements AutoCloseable {
     balancer.tick();
     members.tick();
     pipes.tick();
-    context.tasks().start("The addition of gap series to the pipes", this::addGapSeries);
+    context.tasks().start("The upgrade of the selections of pipes", this::widenSelections);
     pipeHealth.tick(group.image());
     continuousQueries.tick();
     senders.tick(health.anyAnsweredWithin(LISTENING_MS_MAX));
     context.tasks().endTick();
   }
 
-  private Reconciler.Outcome addGapSeries()
+  private Reconciler.Outcome widenSelections()
       throws StatusException, NotLeadingException, InterruptedException {
-    context.decide(new AddGapSeries());
+    context.decide(new WidenSelections());
     return Reconciler.Outcome.DONE;
   }
 

@@ -1,6 +1,7 @@
 package io.sluice.confignode.format;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.path.StoredPatterns;
 import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.PipeSelection;
@@ -87,7 +88,7 @@ final class PipePayload {
 
   private static void writeSelection(DataOutput out, PipeSelection selection, boolean flagged)
       throws IOException {
-    FieldBytes.writeTexts(out, selection.patterns().stream().map(PathPattern::toString).toList());
+    FieldBytes.writeTexts(out, StoredPatterns.write(selection.patterns()));
     out.writeLong(selection.times().first());
     out.writeLong(selection.times().last());
     if (flagged) {
@@ -96,7 +97,7 @@ final class PipePayload {
   }
 
   private static PipeSelection readSelection(DataInput in, boolean flagged) throws IOException {
-    List<PathPattern> patterns = FieldBytes.readTexts(in).stream().map(PathPattern::parse).toList();
+    List<PathPattern> patterns = StoredPatterns.read(FieldBytes.readTexts(in));
     var named = new PipeSelection(patterns, new TimeRange(in.readLong(), in.readLong()));
     return flagged && in.readBoolean() ? named.withGaps() : named;
   }

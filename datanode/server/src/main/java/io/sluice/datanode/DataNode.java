@@ -413,6 +413,7 @@ public final class DataNode implements AutoCloseable {
                     cluster.joined.clusterId().toString(), cluster.nodeId(), cluster.processId),
                 new InternalService.Ports(
                     cluster.catalog,
+                    regions.announcement,
                     regions.local,
                     heartbeat -> {
                       cluster.heartbeatReceived();

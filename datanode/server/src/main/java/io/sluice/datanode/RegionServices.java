@@ -8,6 +8,7 @@ import io.sluice.common.thread.RateLimiter;
 import io.sluice.common.time.NanoClock;
 import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.catalog.Expiry;
+import io.sluice.datanode.catalog.NodeAnnouncement;
 import io.sluice.datanode.catalog.RevertedTtls;
 import io.sluice.datanode.internal.client.ThriftPeers;
 import io.sluice.datanode.membership.ClockWatch;
@@ -43,6 +44,7 @@ import java.util.function.Supplier;
  */
 final class RegionServices {
   final ThriftPeers peers;
+  final NodeAnnouncement announcement;
   final SealedFileReader files;
   final RegionHost host;
   final DiskSpace disk;
@@ -63,6 +65,8 @@ final class RegionServices {
         resources.add(
             new ThriftPeers(
                 cluster.nodeId(), catalog, ThriftPeers.Options.DEFAULT, node.tls, node.clock));
+    announcement = peers.announcement(node.settings.folder(Parameters.DN_SYSTEM_DIR));
+    announcement.announce();
     files = resources.add(new SealedFileReader(node.options.caches()));
     Supplier<TsFileDialect> dialect = () -> TsFileDialect.storedBy(catalog.features().current());
     FileTools tools =
@@ -136,6 +140,7 @@ final class RegionServices {
             catalog,
             cluster.freshness,
             peers.catalogs(),
+            announcement,
             cluster.configNode,
             routes::to,
             expiry,

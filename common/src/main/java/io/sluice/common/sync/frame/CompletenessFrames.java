@@ -1,6 +1,7 @@
 package io.sluice.common.sync.frame;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.path.StoredPatterns;
 import io.sluice.common.sync.Completeness;
 import io.sluice.common.sync.RegionCompleteness;
 import io.sluice.common.sync.SyncBytes;
@@ -42,7 +43,7 @@ public final class CompletenessFrames {
   }
 
   private static void writeRegions(Completeness report, DataOutput out) throws IOException {
-    Fields.writeTexts(out, report.selection().stream().map(PathPattern::toString).toList());
+    Fields.writeTexts(out, StoredPatterns.write(report.selection()));
     out.writeInt(report.regions().size());
     for (RegionCompleteness one : report.regions()) {
       SyncBytes.write(out, one.region());
@@ -77,7 +78,7 @@ public final class CompletenessFrames {
     try {
       return new Completeness(
           clockMs,
-          Fields.readList(in, PATTERNS_MAX, item -> PathPattern.parse(item.readUTF())),
+          Fields.readList(in, PATTERNS_MAX, item -> StoredPatterns.read(item.readUTF())),
           Fields.readList(in, Completeness.REGIONS_MAX, item -> readRegion(item, numbers)));
     } catch (IllegalArgumentException e) {
       throw new IOException(e.getMessage(), e);

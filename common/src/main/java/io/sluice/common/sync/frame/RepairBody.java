@@ -1,6 +1,7 @@
 package io.sluice.common.sync.frame;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.path.StoredPatterns;
 import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.sync.SyncBytes;
 import io.sluice.common.sync.repair.CorruptFile;
@@ -68,7 +69,7 @@ final class RepairBody {
       out.writeUTF(wanted.prefix().isNone() ? "" : wanted.prefix().toString());
       out.writeInt(wanted.patterns().size());
       for (PathPattern pattern : wanted.patterns()) {
-        out.writeUTF(pattern.toString());
+        out.writeUTF(StoredPatterns.write(pattern));
       }
     } else if (frame instanceof Frame.Unselected unselected) {
       out.writeLong(unselected.series());
@@ -146,7 +147,7 @@ final class RepairBody {
     String prefix = in.readUTF();
     List<PathPattern> patterns = new ArrayList<>();
     for (int left = DigestBody.readCount(in, PATTERNS_MAX); left > 0; left--) {
-      patterns.add(PathPattern.parse(in.readUTF()));
+      patterns.add(StoredPatterns.read(in.readUTF()));
     }
     return new Frame.UnselectedWanted(
         asker, file, prefix.isEmpty() ? PathPrefix.NONE : PathPrefix.parse(prefix), patterns);

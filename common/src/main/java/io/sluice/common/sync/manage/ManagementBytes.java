@@ -2,6 +2,7 @@ package io.sluice.common.sync.manage;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.path.PatternList;
+import io.sluice.common.path.StoredPatterns;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.value.Fields;
@@ -46,7 +47,7 @@ public final class ManagementBytes {
       out.writeUTF(setting.value());
     } else if (directive instanceof Directive.Request request) {
       out.writeByte(request.kind().code);
-      out.writeUTF(PatternList.join(request.selection().patterns()));
+      out.writeUTF(String.join(", ", StoredPatterns.write(request.selection().patterns())));
       out.writeLong(request.selection().times().first());
       out.writeLong(request.selection().times().last());
       if (request.kind() == Directive.Kind.RECOMPUTE) {
@@ -98,7 +99,9 @@ public final class ManagementBytes {
     try {
       List<PathPattern> patterns =
           PatternList.split(in.readUTF(), ITEMS_MAX).stream().map(PatternList::pattern).toList();
-      var selection = new PipeSelection(patterns, new TimeRange(in.readLong(), in.readLong()));
+      var selection =
+          new PipeSelection(
+              StoredPatterns.interpret(patterns), new TimeRange(in.readLong(), in.readLong()));
       return kind == Directive.Kind.RECOMPUTE
           ? new Directive.Request(id, user, kind, selection, in.readUTF(), in.readBoolean())
           : new Directive.Request(id, user, kind, selection);

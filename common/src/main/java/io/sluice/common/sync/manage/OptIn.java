@@ -42,6 +42,16 @@ public record OptIn(ManagedSelection selection, Set<ManagedKind> kinds, List<Pip
       return sentOutside("Narrow its selection with ALTER SENDERS, or start it at the sender.");
     }
     for (PathPattern path : paths) {
+      if (selection.lacksQuotedNamesOf(path)) {
+        if (directive instanceof Directive.Setting setting
+            && setting.attribute().equals(Directive.Setting.SELECTION)) {
+          // The ConfigNodes give the pipe only the part within the limit.
+          continue;
+        }
+        return Optional.of(
+            "%s also matches names in backquotes, which the sender's managed_selection '%s' omits because it was set before version 0.7.0. Set that attribute again at the sender."
+                .formatted(path, selection));
+      }
       if (!selection.includes(path)) {
         return Optional.of(
             "%s is outside the sender's managed_selection '%s'. %sAsk for less, or widen that attribute at the sender."

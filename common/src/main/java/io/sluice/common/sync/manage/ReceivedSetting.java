@@ -1,6 +1,7 @@
 package io.sluice.common.sync.manage;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.path.StoredPatterns;
 import io.sluice.common.value.Fields;
 import java.io.DataInput;
 import java.io.DataOutput;
@@ -51,7 +52,7 @@ public record ReceivedSetting(
   public void write(DataOutput out) throws IOException {
     out.writeUTF(sink);
     ManagementBytes.write(out, setting);
-    Fields.writeTexts(out, paths.stream().map(PathPattern::toString).toList());
+    Fields.writeTexts(out, StoredPatterns.write(paths));
     out.writeInt(ttlRules.size());
     for (Map.Entry<String, Long> rule : ttlRules.entrySet()) {
       out.writeUTF(rule.getKey());
@@ -68,7 +69,7 @@ public record ReceivedSetting(
     return new ReceivedSetting(
         sink,
         setting,
-        ManagementBytes.readList(in, next -> PathPattern.parse(next.readUTF())),
+        ManagementBytes.readList(in, next -> StoredPatterns.read(next.readUTF())),
         ManagementBytes.readList(in, next -> Map.entry(next.readUTF(), next.readLong())).stream()
             .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)),
         ManagementBytes.readList(in, DataInput::readUTF));

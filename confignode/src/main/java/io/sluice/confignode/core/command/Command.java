@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /** A wish to change the cluster. Carries everything its decision needs besides image and time. */
 public sealed interface Command
-    permits AddGapSeries,
+    permits WidenSelections,
         AddReceipt,
         BackupCommand,
         BalanceCommand,

@@ -64,7 +64,7 @@ public sealed interface PipeRequest {
               pipe,
               sink,
               nowMs,
-              scope.with(AddGapSeries.supportedBy(image, scope.selection())),
+              scope.with(WidenSelections.supportedBy(image, sink, scope.selection())),
               syncDeletions,
               Pipe.Status.STOP,
               image.pipes().version() + 1);
@@ -142,7 +142,7 @@ public sealed interface PipeRequest {
         throw pipeError("PIPE [" + pipe + "] has been dropped and cannot be altered.");
       }
       PipeScope scope = existing.scope();
-      PipeSelection next = AddGapSeries.supportedBy(image, selection);
+      PipeSelection next = WidenSelections.supportedBy(image, existing.sink(), selection);
       if (!scope.selection().equals(next)) {
         if (scope.revision() >= REVISIONS_MAX) {
           throw pipeError(

@@ -46,7 +46,12 @@ public sealed interface PipeSinkCommand extends Command {
       return List.of(
           new MetadataRecord.PipeSinkSet(
               new PipeSink(
-                  name, PipeSink.TYPE, host, port, nowMs, changed(SinkOptions.NONE, options))));
+                  name,
+                  PipeSink.TYPE,
+                  host,
+                  port,
+                  nowMs,
+                  changed(image, SinkOptions.NONE, options))));
     }
   }
 
@@ -88,7 +93,8 @@ public sealed interface PipeSinkCommand extends Command {
       PipeSink before = existing(image, name);
       PipeSink sink = move.map(before::moved).orElse(before);
       List<MetadataRecord> records = new ArrayList<>();
-      records.add(new MetadataRecord.PipeSinkSet(sink.with(changed(sink.options(), change))));
+      records.add(
+          new MetadataRecord.PipeSinkSet(sink.with(changed(image, sink.options(), change))));
       long version = image.pipes().version() + 1;
       for (Pipe pipe : image.pipes().pipes().values()) {
         if (pipe.sink().equals(name)) {
@@ -119,14 +125,17 @@ public sealed interface PipeSinkCommand extends Command {
     return change.trustStore().filter(Optional::isPresent).map(tls -> Feature.TLS_SINKS);
   }
 
-  private static SinkOptions changed(SinkOptions before, SinkOptions.Change change)
-      throws StatusException {
+  private static SinkOptions changed(
+      ClusterImage image, SinkOptions before, SinkOptions.Change change) throws StatusException {
     for (String key : change.link().texts().keySet()) {
       if (!LinkAttributes.accepts(key)) {
         throw sinkError("The ConfigNode does not know the attribute " + key + ". Upgrade it.");
       }
     }
     SinkOptions after = before.with(change);
+    if (image.featureLevel() >= Feature.QUOTED_NAMES.level()) {
+      after = after.withLink(before.link().with(change.link().withMarkedPatterns()));
+    }
     try {
       LinkPolicy.of(after.link());
     } catch (IllegalArgumentException e) {

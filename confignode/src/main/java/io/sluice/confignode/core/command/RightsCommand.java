@@ -2,6 +2,7 @@ package io.sluice.confignode.core.command;
 
 import io.sluice.common.feature.Feature;
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.path.StoredPatterns;
 import io.sluice.common.rights.Grants;
 import io.sluice.common.rights.Privilege;
 import io.sluice.common.status.StatusCode;
@@ -10,6 +11,7 @@ import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.core.metadata.User;
 import io.sluice.confignode.core.metadata.UserRights;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -114,13 +116,15 @@ public sealed interface RightsCommand extends Command {
         boolean all = privileges.equals(Privilege.ALL);
         if (all && had.containsAll(privileges)) {
           throw new StatusException(
-              StatusCode.HAS_PRIVILEGE, "%s already has ALL on %s".formatted(holder, path));
+              StatusCode.HAS_PRIVILEGE,
+              "%s already has ALL on %s".formatted(holder, StoredPatterns.unmark(path)));
         }
         for (Privilege privilege : privileges) {
           if (!all && had.contains(privilege)) {
             throw new StatusException(
                 StatusCode.HAS_PRIVILEGE,
-                "%s already has %s on %s".formatted(holder, privilege, path));
+                "%s already has %s on %s"
+                    .formatted(holder, privilege, StoredPatterns.unmark(path)));
           }
         }
         grants = grants.with(path, privileges);
@@ -141,21 +145,25 @@ public sealed interface RightsCommand extends Command {
     public List<MetadataRecord> decide(ClusterImage image, long nowMs) throws StatusException {
       Grants grants = holder.grants(image, "administrator must have all privileges");
       for (String path : paths) {
-        Set<Privilege> had = grants.on(path);
+        // A grant of an earlier version is stored as the user has written it.
+        String written = StoredPatterns.unmark(path);
+        Set<Privilege> had = new HashSet<>(grants.on(path));
+        had.addAll(grants.on(written));
         boolean all = privileges.equals(Privilege.ALL);
         if (all && had.isEmpty()) {
           throw new StatusException(
               StatusCode.HAS_NOT_PRIVILEGE,
-              "%s does not have any privilege on %s".formatted(holder, path));
+              "%s does not have any privilege on %s".formatted(holder, written));
         }
         for (Privilege privilege : privileges) {
           if (!all && !had.contains(privilege)) {
             throw new StatusException(
                 StatusCode.HAS_NOT_PRIVILEGE,
-                "%s does not have %s on %s".formatted(holder, privilege, path));
+                "%s does not have %s on %s".formatted(holder, privilege, written));
           }
         }
-        grants = grants.without(path, all ? had : privileges);
+        Set<Privilege> revoked = all ? had : privileges;
+        grants = grants.without(path, revoked).without(written, revoked);
       }
       return holder.set(image, grants);
     }
@@ -195,9 +203,9 @@ public sealed interface RightsCommand extends Command {
       Grants grants = holder.grants(image, "administrator must have all privileges");
       for (String path : paths) {
         requirePattern(path);
-        PathPattern revoked = PathPattern.parse(path);
+        PathPattern revoked = StoredPatterns.read(path);
         for (String granted : List.copyOf(grants.byPath().keySet())) {
-          if (revoked.includes(PathPattern.parse(granted))) {
+          if (revoked.includes(StoredPatterns.read(granted))) {
             grants = grants.without(granted, privileges);
           }
         }

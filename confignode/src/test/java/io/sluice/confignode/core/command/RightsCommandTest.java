@@ -160,4 +160,15 @@ class RightsCommandTest {
     assertThat(refusal).hasMessage(text);
     assertThat(refusal.code()).isEqualTo(code);
   }
+
+  @Test
+  void aRevocationRemovesTheGrantsOfBothMeanings() {
+    List<String> both = List.of("root.a.pump*.*", "root.a.pump***.*");
+    ClusterImage granted = after(USERS, new GrantPrivileges(ANN, READ, both));
+    List<String> revoked = both.subList(1, 2);
+
+    assertThat(own(after(granted, new RevokePrivileges(ANN, READ, revoked)), ANN))
+        .isEqualTo(own(after(granted, new RightsCommand.RevokeOn(ANN, READ, revoked)), ANN))
+        .isEqualTo(own(USERS, ANN));
+  }
 }

@@ -174,7 +174,7 @@ public final class CatalogIndex {
         ReceivedSetting one = Fields.decode(info.getSetting(), ReceivedSetting::read);
         received.put(
             one.setting().attribute(),
-            new Received(one, ManagedSelection.parse(info.getManagedSelection())));
+            new Received(one, ManagedSelection.read(info.getManagedSelection())));
       }
     }
     if (catalog.isSetUsers()) {

@@ -17,6 +17,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.thread.Backoff;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.WallClock;
+import io.sluice.datanode.catalog.NodeAnnouncement;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -113,6 +114,9 @@ public final class ClusterMembership {
     }
     if (known.isEmpty()) {
       configuration.inherit(answer.getSettings());
+      if (answer.getCatalog().getDataNodesSize() > 1) {
+        NodeAnnouncement.markNew(options.dataFolder());
+      }
       file.write(now);
     }
     LOG.info("DataNode {} of cluster {}", now.nodeId(), now.clusterId());

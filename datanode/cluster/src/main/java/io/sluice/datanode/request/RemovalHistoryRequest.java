@@ -2,7 +2,7 @@ package io.sluice.datanode.request;
 
 import io.sluice.common.continuous.LogPosition;
 import io.sluice.common.file.FileTrouble;
-import io.sluice.common.path.PathPattern;
+import io.sluice.common.path.StoredPatterns;
 import io.sluice.common.rpc.DataNodeService;
 import io.sluice.common.rpc.DeletionEffectInfo;
 import io.sluice.common.rpc.DeletionEntryInfo;
@@ -49,11 +49,12 @@ public record RemovalHistoryRequest(RemovalHistory.Query query)
     RemovalHistoryResp answer =
         node.removalHistory(
             new RemovalHistoryReq(
-                region,
-                query.patterns().stream().map(PathPattern::toString).toList(),
-                query.after().index(),
-                query.after().epoch(),
-                query.knownDeletion()));
+                    region,
+                    StoredPatterns.writeWidened(query.patterns()),
+                    query.after().index(),
+                    query.after().epoch(),
+                    query.knownDeletion())
+                .setExactPatterns(StoredPatterns.write(query.patterns())));
     return new Reply<>(answer.getStatus(), () -> fromWire(answer));
   }
 
@@ -61,7 +62,8 @@ public record RemovalHistoryRequest(RemovalHistory.Query query)
   public static RemovalHistoryRequest of(RemovalHistoryReq wire) {
     return new RemovalHistoryRequest(
         new RemovalHistory.Query(
-            wire.getPatterns().stream().map(PathPattern::parse).toList(),
+            StoredPatterns.read(
+                wire.isSetExactPatterns() ? wire.getExactPatterns() : wire.getPatterns()),
             new LogPosition(wire.getAfterIndex(), wire.getAfterEpoch()),
             wire.getKnownDeletion()));
   }

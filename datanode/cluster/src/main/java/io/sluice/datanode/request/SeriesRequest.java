@@ -2,6 +2,7 @@ package io.sluice.datanode.request;
 
 import io.sluice.common.memory.Reservation;
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.path.StoredPatterns;
 import io.sluice.common.rpc.DataNodeService;
 import io.sluice.common.rpc.SeriesQuery;
 import io.sluice.common.rpc.SeriesResp;
@@ -61,14 +62,23 @@ public record SeriesRequest(List<PathPattern> patterns, TagFilter filter, Listin
 
   @Override
   public Reply<List<SeriesInfo>> ask(DataNodeService.Iface node, String region) throws TException {
-    List<String> texts = patterns.stream().map(PathPattern::toString).toList();
-    SeriesQuery query = new SeriesQuery(region, texts);
+    SeriesQuery query = new SeriesQuery(region, StoredPatterns.writeWidened(patterns));
+    List<String> exact = StoredPatterns.write(patterns);
+    boolean widened = !exact.equals(query.getPatterns());
+    if (widened) {
+      query.setExactPatterns(exact);
+    }
     if (filter != null) {
       query.setTagKey(filter.key()).setTagValue(filter.value()).setTagContains(filter.contains());
     }
     SeriesResp answer = node.findSeries(query);
     return new Reply<>(
-        answer.getStatus(), () -> answer.getSeries().stream().map(SeriesRequest::series).toList());
+        answer.getStatus(),
+        () ->
+            answer.getSeries().stream()
+                .map(SeriesRequest::series)
+                .filter(one -> !widened || patterns.stream().anyMatch(one::matchedBy))
+                .toList());
   }
 
   public static SeriesRequest of(SeriesQuery query) {
@@ -77,7 +87,8 @@ public record SeriesRequest(List<PathPattern> patterns, TagFilter filter, Listin
             ? new TagFilter(query.getTagKey(), query.getTagValue(), query.isTagContains())
             : null;
     return new SeriesRequest(
-        query.getPatterns().stream().map(PathPattern::parse).toList(),
+        StoredPatterns.read(
+            query.isSetExactPatterns() ? query.getExactPatterns() : query.getPatterns()),
         filter,
         SeriesRequest::reserveOnWire);
   }

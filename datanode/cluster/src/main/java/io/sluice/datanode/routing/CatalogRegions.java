@@ -13,6 +13,7 @@ import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.catalog.CatalogFreshness;
 import io.sluice.datanode.catalog.CatalogIndex;
 import io.sluice.datanode.catalog.Expiry;
+import io.sluice.datanode.catalog.NodeAnnouncement;
 import io.sluice.datanode.catalog.PeerCatalogs;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import java.util.List;
@@ -33,6 +34,7 @@ public final class CatalogRegions implements ClusterRegions {
   private final CatalogCache cache;
   private final CatalogFreshness freshness;
   private final PeerCatalogs peers;
+  private final NodeAnnouncement announcement;
   private final ConfigNodeClient configNode;
   private final Function<UUID, RegionAccess> access;
   private final Expiry expiry;
@@ -51,6 +53,7 @@ public final class CatalogRegions implements ClusterRegions {
       CatalogCache cache,
       CatalogFreshness freshness,
       PeerCatalogs peers,
+      NodeAnnouncement announcement,
       ConfigNodeClient configNode,
       Function<UUID, RegionAccess> access,
       Expiry expiry,
@@ -58,6 +61,7 @@ public final class CatalogRegions implements ClusterRegions {
     this.cache = cache;
     this.freshness = freshness;
     this.peers = peers;
+    this.announcement = announcement;
     this.configNode = configNode;
     this.access = access;
     this.expiry = expiry;
@@ -178,6 +182,11 @@ public final class CatalogRegions implements ClusterRegions {
     }
   }
 
+  @Override
+  public void requireAnnounced() throws StatusException {
+    announcement.require();
+  }
+
   private boolean inKnownDatabases(List<PathPattern> patterns) {
     return patterns.stream().allMatch(leased()::confinesToOneDatabase);
   }
@@ -197,6 +206,7 @@ public final class CatalogRegions implements ClusterRegions {
         if (made.isPresent()) {
           return made.get();
         }
+        requireAnnounced();
         Status answer =
             configNode.call(leader -> leader.createDatabase(new CreateDatabaseReq(database, true)));
         cache.refresh();

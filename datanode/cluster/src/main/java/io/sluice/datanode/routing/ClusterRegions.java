@@ -75,4 +75,11 @@ public interface ClusterRegions {
    *     a series in a known database
    */
   void refreshForDeletion(List<PathPattern> patterns) throws StatusException;
+
+  /**
+   * Must precede the creation of a database.
+   *
+   * @throws StatusException if {@link #refreshForRead} at another DataNode could miss that database
+   */
+  void requireAnnounced() throws StatusException;
 }

@@ -93,6 +93,11 @@ public interface ForwardingRegions extends ClusterRegions {
   }
 
   @Override
+  default void requireAnnounced() throws StatusException {
+    regions().requireAnnounced();
+  }
+
+  @Override
   default TimePrecision precision() {
     return regions().precision();
   }

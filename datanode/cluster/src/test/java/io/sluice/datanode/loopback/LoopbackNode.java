@@ -18,6 +18,7 @@ import io.sluice.common.time.WallClock;
 import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.catalog.CatalogFreshness;
 import io.sluice.datanode.catalog.Expiry;
+import io.sluice.datanode.catalog.NodeAnnouncement;
 import io.sluice.datanode.internal.client.ThriftPeers;
 import io.sluice.datanode.internal.server.FakeContinuousRuns;
 import io.sluice.datanode.internal.server.InternalService;
@@ -62,6 +63,7 @@ public abstract class LoopbackNode {
   public volatile CatalogCache catalog;
   public volatile CatalogFreshness freshness;
   public volatile ThriftPeers peers;
+  private volatile NodeAnnouncement announcement;
   public volatile BackgroundTasks tasks;
   public volatile InternalServer server;
   public volatile RegionRoutes routes;
@@ -177,6 +179,8 @@ public abstract class LoopbackNode {
         new CatalogCache(joined.catalog(), client, executor, nodes -> {}, MonotonicClock.SYSTEM);
     peers =
         closing(new ThriftPeers(id, catalog, tuning().peers(), NodeTls.OFF, MonotonicClock.SYSTEM));
+    announcement = peers.announcement(systemFolder);
+    announcement.announce();
   }
 
   /** Registers a resource to be closed when the node dies, in reverse order. */
@@ -204,6 +208,7 @@ public abstract class LoopbackNode {
             catalog,
             freshness,
             peers.catalogs(),
+            announcement,
             client,
             routes::to,
             expiry,
@@ -218,6 +223,7 @@ public abstract class LoopbackNode {
                 new InternalService.Identity(cluster.clusterId, id, PROCESS_ID + id),
                 new InternalService.Ports(
                     catalog,
+                    announcement,
                     local,
                     heartbeat -> heartbeats.incrementAndGet(),
                     peers,

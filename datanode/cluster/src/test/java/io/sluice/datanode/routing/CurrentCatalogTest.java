@@ -89,4 +89,24 @@ class CurrentCatalogTest {
 
     Patience.await().until(() -> !stale.regionForWriting("root.old.d").id().equals(dropped));
   }
+
+  @Test
+  void aNewNodeCreatesNoDatabaseUntilAnEarlierOneHasHeardOfIt() throws Exception {
+    List<FakeRegionsNode> earlier = List.copyOf(cluster.nodes);
+    earlier.forEach(node -> node.cutCalls.set(FakeRegionsNode.ALL_CALLS));
+    cluster.startNode(3);
+    // The third node answers, but nobody would ask it for the catalog.
+    CatalogRegions added = cluster.startNode(4).clusterRegions;
+
+    added.regionForWriting("root.old.d");
+    assertThatExceptionOfType(StatusException.class)
+        .isThrownBy(() -> added.regionForWriting("root.c.d"))
+        .withMessageContaining("has heard of the new DataNode 4");
+    earlier.forEach(node -> node.cutCalls.set(0));
+    added.regionForWriting("root.c.d");
+
+    cluster.configNode.leads = false;
+    stale.refreshForRead(patterns("root.**"));
+    assertThat(stale.databasesOf(patterns("root.**"))).contains("root.c");
+  }
 }

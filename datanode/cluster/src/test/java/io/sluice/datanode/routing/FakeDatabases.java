@@ -208,6 +208,9 @@ public class FakeDatabases implements ClusterRegions {
   }
 
   @Override
+  public void requireAnnounced() {}
+
+  @Override
   public void refreshForDeletion(List<PathPattern> patterns) {
     refresh();
   }

@@ -123,6 +123,7 @@ public record Inspections(StatementExecutor statements, ClusterRegions regions, 
   List<StoredSeries> firstSeries(List<PathPattern> patterns) throws StatusException {
     var matching = new PatternSet(patterns);
     NavigableMap<String, StoredSeries> first = new TreeMap<>();
+    regions.refreshForRead(patterns);
     for (String database : regions.databasesOf(patterns)) {
       for (RegionAccess region : regions.regions(database)) {
         // The request also finds series by alias, which a selection does not match.

@@ -1,5 +1,6 @@
 package io.sluice.datanode.provision;
 
+import io.sluice.sql.SqlComments;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -82,6 +83,12 @@ final class ProvisioningScript {
     int line = 1;
     int firstLine = 1;
     for (Matcher token = TOKEN.matcher(text); token.find(); ) {
+      if (token.group().startsWith("--") && SqlComments.endsInPath(source.toString())) {
+        source.append('-');
+        sql.append('-');
+        token.region(token.start() + 1, text.length());
+        continue;
+      }
       String part = token.group("comment") == null ? token.group() : " ";
       if (token.group("unclosed") != null) {
         throw error(line, part + " is not closed");

@@ -1,6 +1,7 @@
 package io.sluice.datanode.rights;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.path.StoredPatterns;
 import io.sluice.common.rights.Grants;
 import io.sluice.common.rights.Permission;
 import io.sluice.common.rights.Privilege;
@@ -64,7 +65,7 @@ public final class Rights {
       part.apply(some)
           .forEach(
               (path, privileges) -> {
-                PathPattern pattern = PathPattern.parse(path);
+                PathPattern pattern = StoredPatterns.read(path);
                 for (Privilege privilege : privileges) {
                   patterns.computeIfAbsent(privilege, one -> new ArrayList<>()).add(pattern);
                 }

@@ -2,6 +2,7 @@ package io.sluice.datanode.rights;
 
 import io.sluice.common.feature.Feature;
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.path.StoredPatterns;
 import io.sluice.common.rights.Grants;
 import io.sluice.common.rights.Privilege;
 import io.sluice.common.rpc.Catalog;
@@ -92,9 +93,9 @@ public final class RightsStatements {
       if (!left.isEmpty()
           && revoke.patterns().stream()
               .map(PathPattern::of)
-              .anyMatch(PathPattern.parse(path)::overlaps)) {
+              .anyMatch(StoredPatterns.read(path)::overlaps)) {
         return "%s still has %s on %s. Revoke that too if the access should end."
-            .formatted(holder.name(), left, path);
+            .formatted(holder.name(), left, StoredPatterns.unmark(path));
       }
     }
     return "";
@@ -132,13 +133,22 @@ public final class RightsStatements {
     // An older ConfigNode would take the request for the other form of the statement.
     regions.features().require(Feature.MODERN_PRIVILEGES);
     Set<String> names = privileges.stream().map(Privilege::name).collect(Collectors.toSet());
-    List<String> paths = patterns.stream().map(nodes -> String.join(".", nodes)).toList();
+    List<String> paths = stored(patterns);
     return new PrivilegesReq(holder.name(), holder.ofRole(), names, paths).setModern(true);
   }
 
-  private static PrivilegesReq request(
-      Holder holder, List<String> names, List<List<String>> patterns) throws StatusException {
-    List<String> paths = patterns.stream().map(nodes -> String.join(".", nodes)).toList();
+  /** While a node of an earlier version runs, a grant has the meaning that all nodes know. */
+  private List<String> stored(List<List<String>> patterns) {
+    boolean supported = regions.features().supports(Feature.QUOTED_NAMES);
+    return patterns.stream()
+        .map(PathPattern::of)
+        .map(pattern -> StoredPatterns.write(supported ? pattern : pattern.skippingQuoted()))
+        .toList();
+  }
+
+  private PrivilegesReq request(Holder holder, List<String> names, List<List<String>> patterns)
+      throws StatusException {
+    List<String> paths = stored(patterns);
     boolean everywhere = paths.equals(List.of(Grants.EVERYWHERE));
     Set<String> privileges = new TreeSet<>();
     boolean all = false;
@@ -242,7 +252,7 @@ public final class RightsStatements {
   private static List<String> lines(Grants grants, List<PathPattern> asked) {
     List<String> lines = new ArrayList<>();
     for (String path : grants.byPath().keySet()) {
-      if (asked.isEmpty() || asked.stream().anyMatch(PathPattern.parse(path)::overlaps)) {
+      if (asked.isEmpty() || asked.stream().anyMatch(StoredPatterns.read(path)::overlaps)) {
         Set<Privilege> grantable = grants.grantableOn(path);
         line(path, grants.on(path).stream().filter(one -> !grantable.contains(one)).toList(), "")
             .ifPresent(lines::add);
@@ -253,13 +263,15 @@ public final class RightsStatements {
   }
 
   private static Optional<String> line(
-      String path, Collection<Privilege> privileges, String suffix) {
+      String path, Collection<Privilege> privileges, String option) {
+    PathPattern pattern = StoredPatterns.read(path);
+    String suffix = option + (pattern.skipsQuoted() ? " (except names in backquotes)" : "");
     return privileges.isEmpty()
         ? Optional.empty()
         : Optional.of(
             privileges.stream()
                 .map(Privilege::name)
-                .collect(Collectors.joining(" ", path + " : ", suffix)));
+                .collect(Collectors.joining(" ", pattern + " : ", suffix)));
   }
 
   private static UserInfo user(Catalog catalog, String name) throws StatusException {

@@ -85,7 +85,12 @@ public final class SessionSchema {
    * @return one outcome for each distinct path, in order
    */
   public List<WriteOutcome> deleteSeries(List<String> paths) throws StatusException {
-    List<PathPattern> patterns = distinctPatterns(paths);
+    return deleteMatchingSeries(distinctPatterns(paths));
+  }
+
+  /** Like {@link #deleteSeries}, for parsed patterns. */
+  public List<WriteOutcome> deleteMatchingSeries(List<PathPattern> patterns)
+      throws StatusException {
     return audit.call("DELETE TIMESERIES " + patterns, () -> deleteEach(patterns));
   }
 
@@ -109,12 +114,11 @@ public final class SessionSchema {
   public void deleteCheckedRange(List<String> paths, TimeRange times) throws StatusException {
     List<PathPattern> patterns = distinctPatterns(paths);
     authorize(Operation.DELETE_POINTS, patterns).schema().rejectMistakenBounds(patterns, times);
-    deleteData(paths, times);
+    deleteData(patterns, times);
   }
 
   /** Deletes the points of the matching series in a time range. */
-  public void deleteData(List<String> paths, TimeRange times) throws StatusException {
-    List<PathPattern> patterns = distinctPatterns(paths);
+  public void deleteData(List<PathPattern> patterns, TimeRange times) throws StatusException {
     audit.run(
         "DELETE FROM %s WHERE time BETWEEN %d AND %d"
             .formatted(patterns, times.first(), times.last()),

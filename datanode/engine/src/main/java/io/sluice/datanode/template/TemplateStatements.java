@@ -7,6 +7,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;
 import io.sluice.datanode.query.plan.SelectedSeries;
+import io.sluice.datanode.range.DeletionPatterns;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
@@ -246,8 +247,8 @@ public final class TemplateStatements {
     }
     List<PathPattern> series = TemplateLists.seriesOf(below);
     Map<UUID, RegionAccess> found = new LinkedHashMap<>();
-    SelectedSeries.matching(regions, series)
-        .forEach(one -> found.put(one.region().id(), one.region()));
+    List<SelectedSeries.Found> matching = SelectedSeries.matching(regions, series);
+    matching.forEach(one -> found.put(one.region().id(), one.region()));
     if (found.isEmpty()) {
       if (uses.stream().allMatch(use -> use.template().series().isEmpty())) {
         return;
@@ -256,10 +257,9 @@ public final class TemplateStatements {
           StatusCode.TEMPLATE_NOT_ACTIVATED,
           "Target schema Template is not activated on any path matched by given path pattern");
     }
+    var deletion = new LogEntry.DeleteSeries(DeletionPatterns.forLog(regions, series, matching));
     List<CompletableFuture<ApplyResult>> removed =
-        found.values().stream()
-            .map(region -> region.propose(new LogEntry.DeleteSeries(series)))
-            .toList();
+        found.values().stream().map(region -> region.propose(deletion)).toList();
     List<ApplyResult> results = removed.stream().map(CompletableFuture::join).toList();
     change(leader -> leader.renewTemplatePaths(uses.stream().map(Use::path).toList()));
     for (ApplyResult result : results) {

@@ -99,7 +99,7 @@ class SessionTest extends SessionFixture {
         () -> session.writer().writeTablet(tablet(DEVICE, 1, 1)),
         () -> session.writer().writeTablets(List.of(tablet(DEVICE, 1, 1))),
         () -> session.schema().findSeries("root.db.**"),
-        () -> session.schema().deleteData(series, TimeRange.ALL),
+        () -> session.schema().deleteCheckedRange(series, TimeRange.ALL),
         () -> session.schema().deleteSeries(series),
         () -> session.schema().deleteDatabases(List.of("root.db")),
         () -> session.schema().dropTemplate("t"));

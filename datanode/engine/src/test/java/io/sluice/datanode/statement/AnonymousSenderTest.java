@@ -32,7 +32,8 @@ class AnonymousSenderTest {
               "root.si*.line.**",
               "root.**.t",
               "root.**")) {
-        assertThatThrownBy(() -> session.schema().deleteData(List.of(path), TimeRange.ALL), path)
+        assertThatThrownBy(
+                () -> session.schema().deleteCheckedRange(List.of(path), TimeRange.ALL), path)
             .hasMessageContaining("series of enrolled edges");
       }
       session.schema().deleteDatabases(List.of("root.site10"));

@@ -97,6 +97,7 @@ final class RestoredSeries {
     List<String> nodes = PathPattern.split(device);
     for (int level = PathPattern.split(database).size(); !isHeld(device); level++) {
       String name = String.join(".", nodes.subList(0, level));
+      regions.requireAnnounced();
       Status answer =
           configNode.call(leader -> leader.createDatabase(new CreateDatabaseReq(name, true)));
       regions.refresh();

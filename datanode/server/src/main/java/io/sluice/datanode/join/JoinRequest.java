@@ -56,7 +56,8 @@ record JoinRequest(
 
   /** Returns the link attributes that a sink has after the join. */
   LinkAttributes linkOf(Optional<PipeSinkInfo> sink) {
-    return new LinkAttributes(sink.map(PipeSinkInfo::getLinkAttributes).orElse(null)).with(link);
+    return new LinkAttributes(sink.map(PipeSinkInfo::getLinkAttributes).orElse(null))
+        .with(link.withMarkedPatterns());
   }
 
   /** Omits the secrets. */

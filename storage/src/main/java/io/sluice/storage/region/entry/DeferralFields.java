@@ -1,6 +1,6 @@
 package io.sluice.storage.region.entry;
 
-import io.sluice.common.path.PathPattern;
+import io.sluice.common.path.StoredPatterns;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SyncBytes;
 import io.sluice.common.time.TimeRange;
@@ -61,7 +61,7 @@ public final class DeferralFields {
       out.writeByte(DIVIDE);
       out.writeLong(divide.gapId());
       write(out, divide.series());
-      EntryFields.writeText(out, divide.pattern().toString());
+      EntryFields.writeText(out, StoredPatterns.write(divide.pattern()));
     } else {
       out.writeByte(RESUME);
     }
@@ -140,7 +140,7 @@ public final class DeferralFields {
       case DEFER_HISTORY -> new Deferral.DeferHistory(in.getLong());
       case DIVIDE ->
           new Deferral.Divide(
-              in.getLong(), readClass(in), PathPattern.parse(EntryFields.readText(in)));
+              in.getLong(), readClass(in), StoredPatterns.read(EntryFields.readText(in)));
       default -> throw new IllegalArgumentException("deferral of unknown kind " + kind);
     };
   }

@@ -1,6 +1,7 @@
 package io.sluice.storage.region.entry;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.path.StoredPatterns;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesInfo;
@@ -207,7 +208,7 @@ public final class EntryFields {
     out.writeInt(patterns.size());
     for (PathPattern pattern : patterns) {
       out.writeInt(pattern.nodes().size());
-      for (String node : pattern.nodes()) {
+      for (String node : StoredPatterns.nodesOf(pattern)) {
         writeText(out, node);
       }
     }
@@ -222,7 +223,7 @@ public final class EntryFields {
       for (int n = 0; n < nodeCount; n++) {
         nodes.add(readText(in));
       }
-      patterns.add(PathPattern.of(nodes));
+      patterns.add(StoredPatterns.ofNodes(nodes));
     }
     return patterns;
   }

@@ -1,6 +1,6 @@
 package io.sluice.storage.region.entry;
 
-import io.sluice.common.path.PathPattern;
+import io.sluice.common.path.StoredPatterns;
 import io.sluice.common.sync.RegionCompleteness;
 import io.sluice.common.sync.SyncBytes;
 import io.sluice.common.sync.TimeLimits;
@@ -78,13 +78,13 @@ public final class HorizonFields {
     out.writeLong(slot.writtenUntilMs());
     out.writeLong(slot.limits().allMs());
     slot.limits().writePaths(out);
-    Fields.writeTexts(out, slot.selection().stream().map(PathPattern::toString).toList());
+    Fields.writeTexts(out, StoredPatterns.write(slot.selection()));
   }
 
   private static SourceHorizon.Slot readSlot(DataInput in) throws IOException {
     return new SourceHorizon.Slot(
         in.readLong(),
         TimeLimits.read(in.readLong(), in),
-        Fields.readList(in, PATTERNS_MAX, item -> PathPattern.parse(item.readUTF())));
+        Fields.readList(in, PATTERNS_MAX, item -> StoredPatterns.read(item.readUTF())));
   }
 }

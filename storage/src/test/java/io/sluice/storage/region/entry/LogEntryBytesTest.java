@@ -559,4 +559,17 @@ class LogEntryBytesTest {
         kind -> EntryBodyReader.read(kind, ByteBuffer.allocate(64)), "of unknown kind");
     page.assertVersions(6, 43, FeatureLevels.SUPPORTED);
   }
+
+  @Test
+  void aDeletionOfAnEarlierVersionKeepsNamesInBackquotes() {
+    for (boolean marked : List.of(false, true)) {
+      byte[] node = (marked ? "pump***" : "pump*").getBytes(StandardCharsets.UTF_8);
+      ByteBuffer stored = ByteBuffer.allocate(12 + node.length).putInt(1).putInt(1);
+      stored.putInt(node.length).put(node).flip();
+
+      PathPattern pattern = EntryFields.readPatterns(stored).get(0);
+      assertThat(pattern.matches("pump1")).isTrue();
+      assertThat(pattern.matches("`pump 2`")).isEqualTo(marked);
+    }
+  }
 }

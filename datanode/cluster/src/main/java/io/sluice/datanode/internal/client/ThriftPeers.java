@@ -19,6 +19,7 @@ import io.sluice.common.thread.Backoff;
 import io.sluice.common.thread.RateLimiter;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.catalog.CatalogCache;
+import io.sluice.datanode.catalog.NodeAnnouncement;
 import io.sluice.datanode.catalog.PeerCatalogs;
 import io.sluice.datanode.internal.message.FileChunks;
 import io.sluice.datanode.membership.RemoteFailure;
@@ -27,6 +28,7 @@ import io.sluice.storage.region.RegionMember;
 import io.sluice.storage.region.replica.PeerReplicas;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.net.ConnectException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -224,6 +226,36 @@ public final class ThriftPeers implements PeerReplicas, AutoCloseable {
     } catch (TException e) {
       throw new IOException(e);
     }
+  }
+
+  /** Returns the announcement of this node, whose state is in its system directory. */
+  public NodeAnnouncement announcement(Path folder) {
+    return new NodeAnnouncement(folder, selfId, catalog, this::announce);
+  }
+
+  private NodeAnnouncement.Answer announce(DataNodeLocation node, long version) {
+    try {
+      Status answer =
+          catalogClients.callIdempotent(node.getInternal(), client -> client.announceNode(version));
+      return answer.getCode() == StatusCode.SUCCESS
+          ? NodeAnnouncement.Answer.HEARD
+          : NodeAnnouncement.Answer.NONE;
+    } catch (TException e) {
+      LOG.debug("DataNode {} has not heard of this node", node.getId(), e);
+      // A node before 0.7.0 passes no catalog on, so it makes reads fail until its upgrade.
+      boolean older =
+          e instanceof TApplicationException call
+              && call.getType() == TApplicationException.UNKNOWN_METHOD;
+      if (older) {
+        return NodeAnnouncement.Answer.HEARD;
+      }
+      return isRefused(e) ? NodeAnnouncement.Answer.STOPPED : NodeAnnouncement.Answer.NONE;
+    }
+  }
+
+  private static boolean isRefused(Throwable failure) {
+    return failure != null
+        && (failure instanceof ConnectException || isRefused(failure.getCause()));
   }
 
   /** Records that the internal port is open. Before that, a failed call proves no firewall. */

@@ -37,6 +37,7 @@ import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.catalog.CatalogCache;
+import io.sluice.datanode.catalog.NodeAnnouncement;
 import io.sluice.datanode.internal.message.ReceivedPipeRows;
 import io.sluice.datanode.internal.message.ScrubMessages;
 import io.sluice.datanode.internal.message.TaskMessages;
@@ -85,6 +86,7 @@ public final class InternalService extends RegionCalls {
    */
   public record Ports(
       CatalogCache catalog,
+      NodeAnnouncement announcement,
       RegionRoutes.Local local,
       Consumer<HeartbeatReq> onHeartbeat,
       PeerReplicas peers,
@@ -155,6 +157,11 @@ public final class InternalService extends RegionCalls {
   @Override
   public Status takeCatalog(long version) {
     return done("Take catalog", () -> ports.catalog().awaitVersion(version));
+  }
+
+  @Override
+  public Status announceNode(long version) {
+    return done("Hear of a new DataNode", () -> ports.announcement().hear(version));
   }
 
   @Override

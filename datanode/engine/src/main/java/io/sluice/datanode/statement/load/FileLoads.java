@@ -204,6 +204,7 @@ public final class FileLoads {
     if (!regions.databasesOf(List.of(PathPattern.parse(device + ".s"))).isEmpty()) {
       return;
     }
+    regions.requireAnnounced();
     Status answer = configNode.call(node -> node.createDatabase(new CreateDatabaseReq(name, true)));
     RemoteFailure.check(answer);
     regions.refresh();

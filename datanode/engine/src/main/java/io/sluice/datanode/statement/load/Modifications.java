@@ -26,7 +26,8 @@ final class Modifications {
   record Deleted(PathPattern spelled, PathPattern normalized, long fileOffset, TimeRange times) {
     static Deleted of(PathPattern spelled, long fileOffset, TimeRange times)
         throws StatusException {
-      return new Deleted(spelled, LegalPath.pattern(spelled.toString()), fileOffset, times);
+      return new Deleted(
+          spelled.skippingQuoted(), LegalPath.pattern(spelled.toString()), fileOffset, times);
     }
 
     /**

@@ -46,7 +46,7 @@ record PipeAttributes(boolean syncDeletions, PathPrefix prefix, boolean syncProp
 
   private static PathPrefix prefix(String text) throws StatusException {
     try {
-      return text == null ? PathPrefix.NONE : PathPrefix.parseSql(text);
+      return text == null ? PathPrefix.NONE : PathPrefix.parse(text);
     } catch (IllegalArgumentException e) {
       throw new StatusException(StatusCode.PIPE_ERROR, e.getMessage(), e);
     }

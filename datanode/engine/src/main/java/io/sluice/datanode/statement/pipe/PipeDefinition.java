@@ -21,7 +21,7 @@ final class PipeDefinition {
   static String of(PipeInfo pipe, TimePrecision precision) {
     PipeScope scope = PipeScopeConverter.of(pipe);
     String prefix =
-        scope.prefix().isNone() ? "" : ", prefix=" + quoted(scope.prefix().toSql(), "'");
+        scope.prefix().isNone() ? "" : ", prefix=" + quoted(scope.prefix().toString(), "'");
     return "CREATE PIPE "
         + quoted(pipe.getName(), "`")
         + " TO "

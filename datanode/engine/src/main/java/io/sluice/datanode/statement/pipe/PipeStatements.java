@@ -139,7 +139,7 @@ public final class PipeStatements {
       PipeSelection next = selection(alter.selection());
       boolean addsGaps = features.get().supports(Feature.SELECTED_GAPS);
       new NarrowingCheck(sent).require(alter.name(), addsGaps ? next.withGaps() : next);
-      PipeSelectionInfo selection = PipeScopeConverter.toWire(next);
+      PipeSelectionInfo selection = PipeScopeConverter.toWire(requested(next));
       RemoteFailure.check(configNode.call(node -> node.alterPipe(alter.name(), selection)));
     } else if (statement instanceof PipeStatement.Start start) {
       RemoteFailure.check(configNode.call(node -> node.startPipe(start.name())));
@@ -191,7 +191,9 @@ public final class PipeStatements {
     PipeAttributes attributes = PipeAttributes.of(create.attributes());
     PipeScope scope =
         new PipeScope(
-            selection(create.selection()), attributes.prefix(), attributes.syncProperties());
+            requested(selection(create.selection())),
+            attributes.prefix(),
+            attributes.syncProperties());
     if (!scope.isStartTimeOnly()) {
       // An older leading ConfigNode would ignore the scope and create a pipe that sends everything.
       features.get().require(Feature.PIPE_SCOPES);
@@ -199,6 +201,11 @@ public final class PipeStatements {
     return new CreatePipeReq(
             create.name(), create.sink(), scope.startTimeMs(), attributes.syncDeletions())
         .setScope(PipeScopeConverter.toWire(scope));
+  }
+
+  /** An older ConfigNode stores what it gets. A current one adds the names in back-quotes. */
+  private static PipeSelection requested(PipeSelection selection) {
+    return selection.map(PathPattern::skippingQuoted);
   }
 
   private static PipeSelection selection(PipeStatement.Selection parsed) {

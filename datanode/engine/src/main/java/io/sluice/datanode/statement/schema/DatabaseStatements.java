@@ -191,6 +191,7 @@ public final class DatabaseStatements {
   }
 
   private String create(CreateDatabaseReq request) throws StatusException {
+    regions.requireAnnounced();
     Status status = configNode.call(node -> node.createDatabase(request));
     RemoteFailure.check(status);
     regions.refresh();

@@ -75,6 +75,11 @@ public final class LegalPath {
     return patterns;
   }
 
+  /** Like {@link #patterns}, with the meaning that they had at the IoTDB that has sent them. */
+  public static List<PathPattern> iotdbPatterns(List<String> texts) throws StatusException {
+    return patterns(texts).stream().map(PathPattern::skippingQuoted).distinct().toList();
+  }
+
   private static List<String> nodes(String text) throws StatusException {
     List<String> nodes = new ArrayList<>();
     for (String node : splitOrRefuse(text)) {

@@ -7,6 +7,7 @@ import io.sluice.common.sync.Route;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.plan.SamplingDecider;
 import io.sluice.datanode.query.plan.SelectedSeries;
+import io.sluice.datanode.range.DeletionPatterns;
 import io.sluice.datanode.range.RangeDeletion;
 import io.sluice.datanode.range.RegionEntries;
 import io.sluice.datanode.result.ResultTable;
@@ -252,13 +253,14 @@ public final class SchemaStatements {
                 .formatted(pattern));
       }
     }
+    List<PathPattern> logged = DeletionPatterns.forLog(regions, patterns, found);
     try {
       if (removed.size() == found.size()) {
-        RegionEntries.proposeToAll(found, new LogEntry.DeleteSeries(patterns));
+        RegionEntries.proposeToAll(found, new LogEntry.DeleteSeries(logged));
       } else {
         List<PathPattern> paths =
             removed.stream().map(one -> PathPattern.parse(one.series().key().path())).toList();
-        RegionEntries.proposeToAll(found, new LogEntry.DeleteData(patterns, TimeRange.ALL));
+        RegionEntries.proposeToAll(found, new LogEntry.DeleteData(logged, TimeRange.ALL));
         RegionEntries.proposeToAll(removed, new LogEntry.DeleteSeries(paths));
       }
     } finally {
@@ -282,14 +284,16 @@ public final class SchemaStatements {
     if (times.equals(TimeRange.ALL)) {
       deletePlainly(patterns, times);
     } else {
-      ranges.delete(deletable(patterns, times), patterns, times);
+      List<SelectedSeries.Found> found = deletable(patterns, times);
+      ranges.delete(found, DeletionPatterns.forLog(regions, patterns, found), times);
     }
   }
 
   /** Like {@link #deleteData}, for points that hold no value, such as results of windows. */
   public void deletePlainly(List<PathPattern> patterns, TimeRange times) throws StatusException {
+    List<SelectedSeries.Found> found = deletable(patterns, times);
     RegionEntries.proposeToAll(
-        deletable(patterns, times), new LogEntry.DeleteData(patterns, times));
+        found, new LogEntry.DeleteData(DeletionPatterns.forLog(regions, patterns, found), times));
   }
 
   private List<SelectedSeries.Found> deletable(List<PathPattern> patterns, TimeRange times)

@@ -66,6 +66,7 @@ public final class HistoryUpload {
    */
   public ReceiverHistory.Fetched upload(
       long pipeNumber, PipeSelection selection, TaskProgress progress) throws StatusException {
+    regions.refreshForRead(selection.patterns());
     try (ReceiverQuestions receiver = sender.compare(pipeNumber, List::of)) {
       PipeScope scope =
           sender.scopeOf(pipeNumber).orElseThrow(() -> new IOException("the pipe was dropped"));

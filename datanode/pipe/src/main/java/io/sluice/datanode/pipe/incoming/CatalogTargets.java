@@ -243,6 +243,7 @@ public final class CatalogTargets implements TargetCluster {
     }
     Status answer;
     try (TargetCalls.Call call = calls.begin("the leading ConfigNode")) {
+      regions.requireAnnounced();
       answer = configNode.call(leader -> leader.createDatabase(new CreateDatabaseReq(name, true)));
       regions.refresh();
     } catch (StatusException e) {

@@ -32,11 +32,9 @@ record LinkSeries(Link link, long bytesMax, SeriesQueries queries) {
     Map<String, SeriesInfo> byPath = new TreeMap<>();
     long bytes = 0;
     for (PathPattern pattern : link.patterns()) {
-      PathPattern wider = pattern.aroundNames();
       boolean selects = false;
-      for (SeriesInfo one : list(wider)) {
-        if (Quality.isSelectedBy(pattern, one.spec().measurement())
-            && pattern.matchesNames(PathPattern.split(one.pathFor(wider)))) {
+      for (SeriesInfo one : list(pattern)) {
+        if (Quality.isSelectedBy(pattern, one.spec().measurement())) {
           selects = true;
           String path = one.key().path();
           bytes += byPath.put(path, one) == null ? SERIES_BYTES + path.length() : 0;
@@ -60,7 +58,7 @@ record LinkSeries(Link link, long bytesMax, SeriesQueries queries) {
     Map<SeriesKey, TSDataType> types = new HashMap<>();
     resolved.forEach(one -> types.put(one.key(), one.spec().type()));
     for (PathPattern pattern : link.patterns()) {
-      for (SeriesInfo one : list(pattern.aroundNames())) {
+      for (SeriesInfo one : list(pattern)) {
         if (types.getOrDefault(one.key(), one.spec().type()) != one.spec().type()) {
           throw new StatusException(
               StatusCode.EXECUTE_ERROR, "A series changed its type while the table was computed.");

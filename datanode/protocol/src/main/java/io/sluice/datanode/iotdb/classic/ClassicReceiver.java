@@ -152,10 +152,11 @@ public final class ClassicReceiver {
     SessionSchema schema = sender.session().schema();
     for (String path : pathsInDatabase(deletion)) {
       try {
-        schema.deleteData(List.of(path), deletion.times());
+        List<PathPattern> patterns = LegalPath.iotdbPatterns(List.of(path));
+        schema.deleteData(patterns, deletion.times());
         if (deletion.times().equals(TimeRange.ALL)) {
           // The sender may create the series again with another type.
-          for (WriteOutcome outcome : schema.deleteSeries(List.of(path))) {
+          for (WriteOutcome outcome : schema.deleteMatchingSeries(patterns)) {
             outcome.orThrow();
           }
         }

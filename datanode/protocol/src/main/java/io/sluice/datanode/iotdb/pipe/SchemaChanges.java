@@ -70,7 +70,7 @@ final class SchemaChanges {
       return;
     }
     try {
-      schema().deleteData(patterns, times);
+      schema().deleteData(LegalPath.iotdbPatterns(patterns), times);
     } catch (StatusException e) {
       ignore(e, StatusCode.PATH_NOT_EXIST);
       // A pattern that matches only devices deletes nothing in IoTDB, but here it stops the others.
@@ -83,7 +83,7 @@ final class SchemaChanges {
 
   void deleteSeries(List<String> patterns) throws StatusException {
     boolean someRemain = false;
-    for (WriteOutcome outcome : schema().deleteSeries(patterns)) {
+    for (WriteOutcome outcome : schema().deleteMatchingSeries(LegalPath.iotdbPatterns(patterns))) {
       if (outcome.code() == StatusCode.PATH_NOT_EXIST) {
         someRemain = true;
       } else {

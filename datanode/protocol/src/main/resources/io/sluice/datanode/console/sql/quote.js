@@ -56,7 +56,9 @@ export function quotePattern(pattern) {
   const nodes = splitPath(pattern)
     .slice(1)
     .map((node) =>
-      node.includes("*") && /^[\p{L}\p{N}_*]+$/u.test(node) ? node : quoteName(nodeName(node)),
+      node.includes("*") && /^(?!.*--)[\p{L}\p{N}_:@#${}*-]+$/u.test(node)
+        ? node
+        : quoteName(nodeName(node)),
     );
   return ["root", ...nodes].join(".");
 }

@@ -7,7 +7,7 @@
 
 /** A comment or quoted text, which may be unterminated; a word or path; or one other character. */
 const TOKEN =
-  /--[^\r\n]*|\/\*[^]*?(?:\*\/|$)|'(?:[^']|'')*'?|"(?:[^"]|"")*"?|`(?:[^`]|``)*`?|[\p{L}\p{N}_:@#${}.]+|\S/gu;
+  /root(?:\.(?:[\p{L}\p{N}_:@#${}*-]+|`(?:[^`]|``)+`))+|--[^\r\n]*|\/\*[^]*?(?:\*\/|$)|'(?:[^']|'')*'?|"(?:[^"]|"")*"?|`(?:[^`]|``)*`?|[\p{L}\p{N}_:@#${}.]+|\S/gu;
 
 /** The start of a syntax error's message. */
 const POSITION = /^[^:]*: line (\d+):(\d+) /;

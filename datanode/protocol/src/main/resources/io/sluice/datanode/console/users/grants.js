@@ -40,7 +40,7 @@ export async function loadGrants(user, signal) {
   const rows = await selectRows(`LIST PRIVILEGES USER ${quoteName(user)}`, { signal });
   return rows.map(({ role, privilege }) => {
     const [, pattern = "", names = "", option] =
-      /^(.*) : (.*?)( WITH GRANT OPTION)?$/s.exec(privilege ?? "") ?? [];
+      /^(.*) : (.*?)( WITH GRANT OPTION)?(?: \(.*\))?$/s.exec(privilege ?? "") ?? [];
     return { role: role ?? "", pattern, privileges: names.split(" "), grantable: Boolean(option) };
   });
 }
