@@ -116,7 +116,7 @@ final class PathNodes {
               lexer.getCharPositionInLine(),
               "-- is ambiguous here. Put a blank before it for a comment, or the name in backquotes");
         }
-        yield true;
+        yield word.contains("-") || !word.contains("*");
       }
       case MEASUREMENTS -> word.contains("-") && !word.contains("*");
       // Backquotes cannot help here, because they make a wildcard a character of the name.

@@ -76,6 +76,16 @@ public interface ClusterRegions {
    */
   void refreshForDeletion(List<PathPattern> patterns) throws StatusException;
 
+  /** Like {@link #refreshForRead}, but also refreshes the settings of known databases if it can. */
+  default void refreshDatabases(List<PathPattern> patterns) throws StatusException {
+    try {
+      refreshForRead(List.of(PathPattern.ALL));
+    } catch (StatusException e) {
+      // This fails too, unless the patterns can match only known databases.
+      refreshForRead(patterns);
+    }
+  }
+
   /**
    * Must precede the creation of a database.
    *

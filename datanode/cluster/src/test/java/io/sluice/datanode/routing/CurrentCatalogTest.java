@@ -73,6 +73,9 @@ class CurrentCatalogTest {
     cluster.configNode.leads = false;
     cluster.nodes.get(1).stop();
     stale.refreshForRead(patterns("root.old.**"));
+    stale.refreshDatabases(patterns("root.old"));
+    assertThatExceptionOfType(StatusException.class)
+        .isThrownBy(() -> stale.refreshDatabases(patterns("root.o*")));
     assertThatExceptionOfType(StatusException.class)
         .isThrownBy(() -> stale.refreshForRead(patterns("root.**")))
         .withMessageContaining("nor DataNode " + cluster.nodes.get(1).id + " answers");

@@ -1,4 +1,7 @@
 package io.sluice.datanode.statement;
+import static org.junit.jupiter.api.Assertions.assertAll;
+import org.junit.jupiter.api.function.Executable;
+import java.util.stream.IntStream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -129,10 +132,15 @@ class QuotedNamesTest {
               "",
               random.ints(2 + random.nextInt(3), 0, PIECES.size()).mapToObj(PIECES::get).toList()));
     }
-    for (int i = 0; i < names.size(); i++) {
-      String quoted = "`" + names.get(i).replace("`", "``") + "`";
-      String top = "root.a.d" + i;
-      as("root", "INSERT INTO %s.%s(time, %s) VALUES (1, 1)".formatted(top, quoted, quoted));
+    assertAll(
+        IntStream.range(0, names.size())
+            .<Executable>mapToObj(i -> () -> createPrintAndPaste("root.a.d" + i, names.get(i))));
+  }
+
+  private void createPrintAndPaste(String top, String name) throws Exception {
+      String quoted = "`" + name.replace("`", "``") + "`";
+      String measurement = name.equals("time") ? "s" : quoted;
+      as("root", "INSERT INTO %s.%s(time, %s) VALUES (1, 1)".formatted(top, quoted, measurement));
       String path = titles("root", "SELECT ** FROM " + top).getFirst();
       List<String> nodes = PathPattern.split(path);
       String device = String.join(".", nodes.subList(0, 4));
@@ -146,11 +154,10 @@ class QuotedNamesTest {
             .isEqualTo(
                 parse(
                     statement
-                        .replace(path, String.join(".", top, quoted, quoted))
+                        .replace(path, String.join(".", top, quoted, measurement))
                         .replace(device + " ", top + "." + quoted + " ")
                         .replace(device + "(", top + "." + quoted + "(")));
       }
-    }
   }
 
   private static List<String> statementsFor(String path, String device) {

@@ -64,13 +64,16 @@ public final class DatabaseStatements {
       return new StatementResult.Done(
           delete(drop.patterns().stream().map(PathPattern::of).toList(), drop.force()));
     }
-    regions.refreshForRead(List.of(PathPattern.ALL));
     if (statement instanceof DatabaseStatement.Show show) {
-      return show(PathPattern.of(show.pattern()), show.details())
+      PathPattern pattern = PathPattern.of(show.pattern());
+      regions.refreshDatabases(List.of(pattern));
+      return show(pattern, show.details())
           .slice(show.rows().limit(), show.rows().offset())
           .result();
     }
-    int count = matching(PathPattern.of(((DatabaseStatement.Count) statement).pattern())).size();
+    PathPattern pattern = PathPattern.of(((DatabaseStatement.Count) statement).pattern());
+    regions.refreshDatabases(List.of(pattern));
+    int count = matching(pattern).size();
     return new ResultTable().columns(TSDataType.INT32, "count").row(count).result();
   }
 

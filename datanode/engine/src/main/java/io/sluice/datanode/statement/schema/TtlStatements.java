@@ -81,7 +81,7 @@ public final class TtlStatements {
   }
 
   private StatementResult show(List<PathPattern> patterns) throws StatusException {
-    regions.refreshForRead(List.of(PathPattern.ALL));
+    regions.refreshDatabases(patterns);
     Map<String, Long> ttls = new TreeMap<>();
     TtlRules inForce = rulesOf(regions.catalog());
     databases(patterns)
