@@ -5,9 +5,11 @@
  * @typedef {Span & {kind: "comment" | "string" | "name" | "number" | "keyword" | "other"}} Token
  */
 
-/** A comment or quoted text, which may be unterminated; a word or path; or one other character. */
+/**
+ * A path with two hyphens; a comment or quoted text, which may be unterminated; a word or path; or one other character.
+ */
 const TOKEN =
-  /root(?:\.(?:[\p{L}\p{N}_:@#${}*-]+|`(?:[^`]|``)+`))+|--[^\r\n]*|\/\*[^]*?(?:\*\/|$)|'(?:[^']|'')*'?|"(?:[^"]|"")*"?|`(?:[^`]|``)*`?|[\p{L}\p{N}_:@#${}.]+|\S/gu;
+  /(?:root|(?<=`))\.[\p{L}\p{N}_:@#${}.*-]*--[\p{L}\p{N}_:@#${}.*-]*|--[^\r\n]*|\/\*[^]*?(?:\*\/|$)|'(?:[^']|'')*'?|"(?:[^"]|"")*"?|`(?:[^`]|``)*`?|[\p{L}\p{N}_:@#${}.]+|\S/gu;
 
 /** The start of a syntax error's message. */
 const POSITION = /^[^:]*: line (\d+):(\d+) /;
