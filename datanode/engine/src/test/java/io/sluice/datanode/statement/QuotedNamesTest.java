@@ -1,10 +1,8 @@
 package io.sluice.datanode.statement;
-import static org.junit.jupiter.api.Assertions.assertAll;
-import org.junit.jupiter.api.function.Executable;
-import java.util.stream.IntStream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.path.PathPattern;
@@ -22,8 +20,10 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 /** Wildcards match names that need backquotes, and every printed path can be pasted. */
 class QuotedNamesTest {
@@ -138,26 +138,26 @@ class QuotedNamesTest {
   }
 
   private void createPrintAndPaste(String top, String name) throws Exception {
-      String quoted = "`" + name.replace("`", "``") + "`";
-      String measurement = name.equals("time") ? "s" : quoted;
-      as("root", "INSERT INTO %s.%s(time, %s) VALUES (1, 1)".formatted(top, quoted, measurement));
-      String path = titles("root", "SELECT ** FROM " + top).getFirst();
-      List<String> nodes = PathPattern.split(path);
-      String device = String.join(".", nodes.subList(0, 4));
+    String quoted = "`" + name.replace("`", "``") + "`";
+    String measurement = name.equals("time") ? "s" : quoted;
+    as("root", "INSERT INTO %s.%s(time, %s) VALUES (1, 1)".formatted(top, quoted, measurement));
+    String path = titles("root", "SELECT ** FROM " + top).getFirst();
+    List<String> nodes = PathPattern.split(path);
+    String device = String.join(".", nodes.subList(0, 4));
 
-      assertThat(rows("root", "SHOW TIMESERIES " + path)).contains(path);
-      assertThat(rows("root", "SHOW DEVICES " + device + ";")).contains(device);
-      assertThat(titles("root", "SELECT * FROM " + device)).containsExactly(path);
-      for (String statement : statementsFor(path, device)) {
-        assertThat(parse(statement))
-            .as(statement)
-            .isEqualTo(
-                parse(
-                    statement
-                        .replace(path, String.join(".", top, quoted, measurement))
-                        .replace(device + " ", top + "." + quoted + " ")
-                        .replace(device + "(", top + "." + quoted + "(")));
-      }
+    assertThat(rows("root", "SHOW TIMESERIES " + path)).contains(path);
+    assertThat(rows("root", "SHOW DEVICES " + device + ";")).contains(device);
+    assertThat(titles("root", "SELECT * FROM " + device)).containsExactly(path);
+    for (String statement : statementsFor(path, device)) {
+      assertThat(parse(statement))
+          .as(statement)
+          .isEqualTo(
+              parse(
+                  statement
+                      .replace(path, String.join(".", top, quoted, measurement))
+                      .replace(device + " ", top + "." + quoted + " ")
+                      .replace(device + "(", top + "." + quoted + "(")));
+    }
   }
 
   private static List<String> statementsFor(String path, String device) {
