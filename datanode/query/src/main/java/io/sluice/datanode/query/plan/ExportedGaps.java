@@ -58,7 +58,7 @@ final class ExportedGaps {
    * @throws StatusException 803 if a gap series is not in the regions that the user may read
    */
   Map<SeriesKey, ExportedSeries> complete(ClusterRegions allowed, long now) throws StatusException {
-    widenSelections(allowed);
+    addGapSeries(allowed);
     Map<SeriesKey, Long> horizons = boundaries.horizons(List.copyOf(held.values()));
     Set<Long> sequenceEnds = continueSources();
     List<SeriesKey> begun = new ArrayList<>();
@@ -92,7 +92,7 @@ final class ExportedGaps {
     return exported;
   }
 
-  private void widenSelections(ClusterRegions allowed) throws StatusException {
+  private void addGapSeries(ClusterRegions allowed) throws StatusException {
     var gaps = new GapSeries(unrestricted, List.copyOf(held.values()));
     Map<SeriesKey, SeriesKey> describes = new LinkedHashMap<>();
     held.forEach(
