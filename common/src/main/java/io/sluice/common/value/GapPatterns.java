@@ -36,7 +36,7 @@ public final class GapPatterns {
   /** Returns the patterns of {@link Quality#OF_SOURCES} at and above the devices of a pattern. */
   public static Stream<PathPattern> sourcesOf(PathPattern pattern) {
     return IntStream.range(2, pattern.nodes().size())
-        .mapToObj(size -> PathPattern.of(pattern.nodes().subList(0, size)))
+        .mapToObj(pattern::prefix)
         .flatMap(level -> Quality.OF_SOURCES.stream().map(level::child));
   }
 }

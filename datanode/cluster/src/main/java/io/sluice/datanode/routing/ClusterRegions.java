@@ -75,4 +75,21 @@ public interface ClusterRegions {
    *     a series in a known database
    */
   void refreshForDeletion(List<PathPattern> patterns) throws StatusException;
+
+  /** Like {@link #refreshForRead}, but also refreshes the settings of known databases if it can. */
+  default void refreshDatabases(List<PathPattern> patterns) throws StatusException {
+    try {
+      refreshForRead(List.of(PathPattern.ALL));
+    } catch (StatusException e) {
+      // This fails too, unless the patterns can match only known databases.
+      refreshForRead(patterns);
+    }
+  }
+
+  /**
+   * Must precede the creation of a database.
+   *
+   * @throws StatusException if {@link #refreshForRead} at another DataNode could miss that database
+   */
+  void requireAnnounced() throws StatusException;
 }
