@@ -1674,7 +1674,7 @@ struct SummaryReq {
   4: required list<i32> statistics
   /** The number of series in all requests of the query. It decides whether pages are cached. */
   5: optional i32 querySeries
-  /** The components of a StepRule, all or none. Since 0.6.0. */
+  /** The components of a StepRule, all or none. Since 0.6.0; the tolerance -1 since 0.7.0. */
   6: optional double holdMax
   7: optional double wrapsAt
   8: optional double tolerance

@@ -77,6 +77,7 @@ public enum Feature {
   SOURCE_HORIZONS(7, "the record of how far senders are complete"),
   SELECTED_GAPS(7, "pipes that send the gaps of their series, and the state at their start time"),
   SAMPLING(7, "the sampling of series"),
+  COUNTER_RUNS(7, "statistics of counters that recognize dips and false zeros"),
   CLUSTER_SECRET(7, "the cluster secret"),
   UNLISTED_ADDRESSES(7, "the refusal of senders without a user at a cloud with an authority");
 

@@ -20,7 +20,7 @@ public abstract class BucketCoder {
           Bucket.Detail.SUM,
           Bucket.Detail.STEPS);
 
-  private static final Bucket.Steps NO_STEPS = new Bucket.Steps(0, 0, 0, 0);
+  private static final Bucket.Steps NO_STEPS = new Bucket.Steps(0, 0, 0, new Bucket.Counter(0, 0, 0));
   private static final Bucket BLANK = Bucket.ofTimes(new TimeRange(0, 0), 0);
 
   /**
@@ -43,8 +43,17 @@ public abstract class BucketCoder {
   /** The area, the longest gap and the increase. */
   private static final int STEP_FIELDS = 2 * TOTAL_FIELDS + 1;
 
+  /** The resumed and the previous value of a counter. */
+  private static final int COUNTER_FIELDS = 2;
+
+  /** Rollups of version 2 compared integers as doubles, which are exact up to this size. */
+  private static final double EXACT_INTEGER_MAX = 0x1p53;
+
   private final TSDataType type;
   private final boolean skipsSteps;
+
+  /** Whether the segment has version 2, which lacks the {@link #COUNTER_FIELDS}. */
+  private final boolean outdated;
 
   // These describe the previous bucket.
   private long lastTime;
@@ -54,10 +63,12 @@ public abstract class BucketCoder {
   private int form;
   private long lastCode;
   private int fallKind;
-  private Bucket.Steps steps = NO_STEPS;
+  private long longestGap;
+  private double increase;
 
-  private BucketCoder(TSDataType type, boolean skipsSteps) {
+  private BucketCoder(TSDataType type, boolean skipsSteps, boolean outdated) {
     this.type = type;
+    this.outdated = outdated;
     this.skipsSteps = skipsSteps;
   }
 
@@ -139,20 +150,40 @@ public abstract class BucketCoder {
         (Bucket.number(type, sum) - end) * ((double) span / (double) Math.max(1, count - 1));
     fallKind = (int) integer(fallKind, USUAL_FALLS.indexOf(actual.fall()));
     double area = total(evenArea, actual.area(), factor);
-    long longestGap = integer(steps.longestGap(), actual.longestGap());
-    double increase =
-        total(
-            fallKind == SEVERAL_FALLS ? steps.increase() : end - start, actual.increase(), factor);
+    longestGap = integer(longestGap, actual.longestGap());
+    long resumed = first;
+    long previous = first;
+    double evenIncrease = fallKind == SEVERAL_FALLS ? increase : end - start;
+    if (!outdated) {
+      resumed = toValue(integer(firstCode, toCode(actual.counter().resumed(), scale)), scale);
+      previous = toValue(integer(lastCode, toCode(actual.counter().previous(), scale)), scale);
+      if (fallKind != SEVERAL_FALLS || 2 * Bucket.number(type, least) > Bucket.number(type, greatest)) {
+        evenIncrease = Math.max(end, Bucket.number(type, previous)) - Bucket.number(type, resumed);
+      }
+    }
+    increase = total(evenIncrease, actual.counter().increase(), factor);
     double fall =
         fallKind >= 0 ? USUAL_FALLS.get(fallKind) : total(start - end, actual.fall(), factor);
-    steps = new Bucket.Steps(area, longestGap, increase, fall);
+    // Version 2 took every decrease for a reset, and did not record the value after a zero.
+    boolean determined =
+        !outdated
+            || (fall == 0
+                && (start > 0 || start == end)
+                && Math.max(-start, end) < EXACT_INTEGER_MAX);
+    var steps =
+        new Bucket.Steps(
+            area,
+            longestGap,
+            fall,
+            determined ? new Bucket.Counter(resumed, increase, previous) : null);
     return new Bucket(detail, times, count, first, last, least, greatest, sum, steps);
   }
 
   /** No other field is predicted from the steps. */
   private void skipSteps() {
     fallKind = (int) integer(fallKind, 0);
-    for (int left = STEP_FIELDS + (fallKind >= 0 ? 0 : TOTAL_FIELDS); left > 0; left--) {
+    int fields = STEP_FIELDS + (outdated ? 0 : COUNTER_FIELDS) + (fallKind >= 0 ? 0 : TOTAL_FIELDS);
+    for (int left = fields; left > 0; left--) {
       integer(0, 0);
     }
   }
@@ -163,10 +194,11 @@ public abstract class BucketCoder {
 
   /** Returns a scale that keeps every bit of the values, preferably the previous one. */
   final int scaleOf(Bucket bucket) {
+    Bucket.Counter counter = (bucket.steps() == null ? NO_STEPS : bucket.steps()).counter();
     for (int i = 0; type == TSDataType.DOUBLE && i <= FLOAT_SCALE; i++) {
       int scale = i == 0 ? scale() : i;
       if (scale > 0
-          && LongStream.of(bucket.first(), bucket.last(), bucket.least(), bucket.greatest())
+          && LongStream.of(bucket.first(), bucket.last(), bucket.least(), bucket.greatest(), counter.resumed(), counter.previous())
               .allMatch(value -> toValue(toCode(value, scale), scale) == value)) {
         return scale;
       }
@@ -193,7 +225,7 @@ public abstract class BucketCoder {
     private final FieldBits.Writer segment;
 
     public Encoder(TSDataType type) {
-      super(type, /* skipsSteps= */ false);
+      super(type, /* skipsSteps= */ false, /* outdated= */ false);
       segment = new FieldBits.Writer(type.serialize());
     }
 
@@ -222,8 +254,8 @@ public abstract class BucketCoder {
     private final FieldBits.Reader segment;
 
     /** The buckets can have less detail than was stored, but at least the needed part of it. */
-    public Decoder(byte[] segment, Bucket.Detail needed) {
-      super(TSDataType.deserialize(segment[0]), needed != Bucket.Detail.STEPS);
+    public Decoder(byte[] segment, Bucket.Detail needed, boolean outdated) {
+      super(TSDataType.deserialize(segment[0]), needed != Bucket.Detail.STEPS, outdated);
       this.segment = new FieldBits.Reader(segment);
     }
 

@@ -24,7 +24,10 @@ public final class Rollup {
   /** The most TsFiles that one rollup describes. */
   public static final int INPUTS_MAX = Long.SIZE;
 
-  static final int VERSION = 2;
+  static final int VERSION = 3;
+
+  /** Rollups of 0.6.0 are read until they have been rebuilt. */
+  private static final int OUTDATED_VERSION = 2;
 
   /** The ID of the rollup, the length of its footer, and the version. */
   static final int TRAILER_BYTES = Long.BYTES + 2 * Integer.BYTES;
@@ -34,6 +37,7 @@ public final class Rollup {
   private final Path path;
   private final long lengthBytes;
   private final long id;
+  private final boolean outdated;
   private final long[] inputs;
   private final int largestSeriesBytes;
   private final List<SeriesKey> lastOfBlocks = new ArrayList<>();
@@ -53,7 +57,9 @@ public final class Rollup {
       ByteBuffer trailer = ByteBuffer.wrap(bytes);
       id = trailer.getLong();
       int length = trailer.getInt();
-      if (trailer.getInt() != VERSION || length < 0 || length > FOOTER_BYTES_MAX) {
+      int version = trailer.getInt();
+      outdated = version == OUTDATED_VERSION;
+      if ((version != VERSION && !outdated) || length < 0 || length > FOOTER_BYTES_MAX) {
         throw new IOException("it is not a complete rollup of version " + VERSION);
       }
       footer =
@@ -68,6 +74,11 @@ public final class Rollup {
           new SeriesKey(Varints.readText(footer).intern(), Varints.readText(footer).intern()));
       blocks.add(new Section(Varints.read(footer), Varints.readInt(footer)));
     }
+  }
+
+  /** Returns whether its segments have an earlier format, and so cannot be copied into a merge. */
+  public boolean isOutdated() {
+    return outdated;
   }
 
   /** Returns the number by which a rollup names a TsFile. */

@@ -45,7 +45,7 @@ public final class SeriesRollups {
     RollupSet.Place place = set.placeOf(file);
     try {
       return Optional.ofNullable(place == null ? null : segmentsIn(place.rollup())[place.input()])
-          .map(segment -> new BucketCoder.Decoder(segment, needed));
+          .map(segment -> new BucketCoder.Decoder(segment, needed, place.rollup().isOutdated()));
     } catch (IOException unreadable) {
       return Optional.empty();
     }

@@ -1,4 +1,5 @@
 package io.sluice.storage.upkeep;
+import java.util.stream.Stream;
 
 import io.sluice.common.sync.Route;
 import io.sluice.storage.region.SealedFile;
@@ -90,10 +91,17 @@ final class RollupPlan {
   /** Returns the rollups that are not to be deleted. */
   List<Rollup> kept() {
     Optional<Rollup> tooLarge =
-        excessive().filter(one -> inputs.get(one).size() == one.inputCount());
+        excessive().filter(one -> one.isOutdated() || inputs.get(one).size() == one.inputCount());
+    // Outdated rollups are rebuilt one at a time, so that queries can use the others.
+    Optional<Rollup> dropped =
+        tooLarge.or(() -> waiting.isEmpty() ? outdated().findFirst() : Optional.empty());
     return rollups.all().stream()
-        .filter(one -> inputs.containsKey(one) && !tooLarge.equals(Optional.of(one)))
+        .filter(one -> inputs.containsKey(one) && !dropped.equals(Optional.of(one)))
         .toList();
+  }
+
+  private Stream<Rollup> outdated() {
+    return inputs.keySet().stream().filter(Rollup::isOutdated);
   }
 
   /** If the region is over its limit, returns the rollup that exceeds its share the most. */
@@ -114,7 +122,7 @@ final class RollupPlan {
         .or(
             () ->
                 inputs.keySet().stream()
-                    .filter(one -> 2 * inputs.get(one).size() < one.inputCount())
+                    .filter(one -> !one.isOutdated() && 2 * inputs.get(one).size() < one.inputCount())
                     .findFirst())
         .map(one -> new Merge(List.of(one), inputs.get(one)))
         .or(
@@ -129,6 +137,7 @@ final class RollupPlan {
     Map<Route, Merge> runs = new HashMap<>();
     List<Rollup> oldestFirst = new ArrayList<>(inputs.keySet());
     oldestFirst.removeAll(young);
+    oldestFirst.removeIf(Rollup::isOutdated);
     Collections.reverse(oldestFirst);
     for (Rollup rollup : oldestFirst) {
       List<SealedFile> own = inputs.get(rollup);
@@ -172,6 +181,6 @@ final class RollupPlan {
 
   /** Returns the size of the files that are still to get a rollup. */
   long waitingBytes() {
-    return waiting.values().stream().mapToLong(RollupPlan::bytesOf).sum();
+    return Stream.concat(waiting.values().stream(), outdated().map(inputs::get)).mapToLong(RollupPlan::bytesOf).sum();
   }
 }

@@ -1,4 +1,5 @@
 package io.sluice.storage.read;
+import java.util.ArrayList;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -41,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * rollups.
  */
 class LongHistoryTest {
-  private static final List<Statistic> ALL = List.of(Statistic.values());
+  private static final List<Statistic> ALL = Stream.of(Statistic.values()).filter(one -> one != Statistic.INCREASE).toList();
   private static final int FILES = 64;
   private static final long FILE_TICKS = 2_000;
   private static final Series SETPOINT = new Series("oven", "setpoint", TSDataType.TEXT);
@@ -96,7 +97,7 @@ class LongHistoryTest {
 
   private Map<Long, List<Object>> chart(Series series) throws StatusException {
     return region.summarize(
-        series, TimeRange.ALL, new Panes(0, 1_500), ALL, new StepRule(10, 777, 0));
+        series, TimeRange.ALL, new Panes(0, 1_500), ALL, new StepRule(10, 777, StepRule.RELATIVE));
   }
 
   private long lookupsOfLatestSetpoint() throws StatusException {
@@ -157,6 +158,28 @@ class LongHistoryTest {
       settle();
     }
     assertThat(settle()).isEmpty();
+  }
+
+  @Test
+  void outdatedRollupsAreRebuiltOneAtATime() throws Exception {
+    settle();
+    for (int file = FILES; file < FILES + 16; file++) {
+      seal(file);
+    }
+    for (Path file : settle()) {
+      byte[] bytes = Files.readAllBytes(file);
+      bytes[bytes.length - 1] = 2;
+      Files.write(file, bytes);
+    }
+    region.restart();
+    var upkeep = new RegionUpkeep(region.rollups, directory);
+    List<List<Boolean>> outdated = new ArrayList<>();
+    do {
+      outdated.add(region.rollups.of(directory).all().stream().map(Rollup::isOutdated).toList());
+    } while (upkeep.step(region.view.files(), true, 0));
+
+    assertThat(outdated)
+        .hasToString("[[true, true], [true], [false, true], [false], [false, false]]");
   }
 
   @Test

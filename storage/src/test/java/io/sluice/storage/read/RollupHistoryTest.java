@@ -229,6 +229,8 @@ class RollupHistoryTest {
     List<Statistic> statistics =
         Stream.of(Statistic.values())
             .limit(random.nextBoolean() ? 8 : 99)
+            // The nodes that request INCREASE always send a tolerance.
+            .filter(one -> one != Statistic.INCREASE || rule.tolerance() >= 0)
             .filter(
                 one -> one == Statistic.COUNT || (one.known(series.type()) && random.nextBoolean()))
             .toList();

@@ -1,4 +1,7 @@
 package io.sluice.storage.read;
+import io.sluice.common.value.CounterModel;
+import java.util.Arrays;
+import java.util.List;
 
 import io.sluice.storage.read.series.Statistic;
 import io.sluice.storage.read.series.StepRule;
@@ -44,10 +47,34 @@ public final class StatisticsModel {
               .sum();
       case INCREASE ->
           IntStream.range(1, finite.length)
-              .mapToDouble(i -> rule.increase(finite[i - 1], finite[i]))
+              .mapToDouble(i -> new CounterModel(rule.wrapsAt(), rule.tolerance()).step(CounterModel.exact(finite[i - 1]), CounterModel.exact(finite[i])).doubleValue())
               .sum();
       case FIRST_FINITE -> finite.length == 0 ? Double.NaN : finite[0];
       case LAST_FINITE -> finite.length == 0 ? Double.NaN : finite[finite.length - 1];
+      case RUN_FIRST, RUN_RESUMED, RUN_INCREASE, RUN_PREVIOUS, RUN_LAST ->
+          runOf(List.copyOf(points.values()), rule).get(Statistic.RUN.indexOf(statistic));
     };
+  }
+
+  private static List<Object> runOf(List<Object> all, StepRule rule) {
+    List<Object> finite = all.stream().filter(value -> Double.isFinite(number(value))).toList();
+    if (finite.isEmpty()) {
+      Object zero = all.getFirst() instanceof Float ? (Object) 0f : (Object) 0.0;
+      return List.of(zero, zero, Double.NaN, zero, zero);
+    }
+    List<Object> values =
+        CounterModel.changes(finite.stream().map(CounterModel::exact).toList()).stream()
+            .map(finite::get)
+            .toList();
+    List<Object> rest =
+        values.subList(values.size() > 1 && number(values.getFirst()) <= 0 ? 1 : 0, values.size());
+    double[] steps =
+        new CounterModel(rule.wrapsAt(), rule.tolerance()).ofGroup(rest.stream().map(CounterModel::exact).toList(), /* defersDips= */ true);
+    return List.of(
+        values.getFirst(),
+        rest.getFirst(),
+        Arrays.stream(steps).sum(),
+        rest.get(Math.max(0, rest.size() - 2)),
+        rest.getLast());
   }
 }

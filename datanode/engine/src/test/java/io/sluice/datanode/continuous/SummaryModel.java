@@ -92,7 +92,7 @@ final class SummaryModel {
   enum Aggregate {
     SUM("sum(%s)"),
     DIFFERENCES("sum(diff(%s))"),
-    INCREASE("counter_increase(%s)"),
+    INCREASE("counter_increase(%s, 'tolerance'='0')"),
     STEPS("time_integral(%s, 'method'='step')"),
     LINES("time_integral(%s)");
 

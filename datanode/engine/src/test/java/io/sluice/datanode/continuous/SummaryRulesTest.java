@@ -381,7 +381,8 @@ class SummaryRulesTest {
       quoteCharacter = '"',
       textBlock =
           """
-      counter_increase(v)                                   | 10=101.0 30=10.0
+      counter_increase(v)                                   | 10=6.0 30=9.0
+      counter_increase(v, 'tolerance'='0')                  | 10=101.0 30=10.0
       counter_increase(v, 'tolerance'='1')                  | 10=5.0 30=10.0
       counter_increase(v, 'tolerance'='1', 'wrapsAt'='100') | 10=5.0 30=15.0
       """)

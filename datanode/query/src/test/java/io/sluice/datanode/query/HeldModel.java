@@ -1,4 +1,6 @@
 package io.sluice.datanode.query;
+import io.sluice.common.value.CounterModel;
+import java.math.BigDecimal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -43,6 +45,8 @@ public final class HeldModel {
 
   /** The results of each formula, by pump. */
   private final Map<String, Map<Formula, Object[]>> results = new HashMap<>();
+
+  private final Map<List<Object>, double[]> counters = new HashMap<>();
 
   private int holdMs;
 
@@ -98,6 +102,7 @@ public final class HeldModel {
     holdMs = random.nextInt(3) == 0 ? 1 + 50 * random.nextInt(8) : UNLIMITED;
     arrays.clear();
     results.clear();
+    counters.clear();
     checkRows();
     checkWindows(/* byLevel= */ false);
     checkWindows(/* byLevel= */ true);
@@ -273,6 +278,40 @@ public final class HeldModel {
         rows);
   }
 
+  /** Returns the step of a counter at each time. */
+  private double[] stepsOf(Formula argument, Formula condition, String pump) {
+    return counters.computeIfAbsent(
+        List.of(argument, condition, pump),
+        first -> {
+          Object[] values = resultsOf(argument, pump);
+          List<Integer> accepted =
+              IntStream.range(0, values.length)
+                  .filter(time -> values[time] != null && holds(condition, pump, time))
+                  .boxed()
+                  .toList();
+          boolean selectsTime = !argument.series().containsAll(condition.series());
+          var model = CounterModel.DEFAULT;
+          List<BigDecimal> readings = accepted.stream().map(time -> CounterModel.exact(values[time])).toList();
+          double[] ofReadings = model.ofSeries(readings, !selectsTime);
+          double[] steps = new double[values.length];
+          for (int i = 1; i < accepted.size(); i++) {
+            int time = accepted.get(i);
+            int rejected = time - 1;
+            while (rejected > accepted.get(i - 1) && (values[rejected] == null || number(values[rejected]) <= 0)) {
+              rejected--;
+            }
+            double value = number(values[time]);
+            boolean closer =
+                Math.abs(value - number(values[rejected])) < Math.abs(value - readings.get(i - 1).doubleValue());
+            steps[time] =
+                selectsTime && closer
+                    ? model.step(CounterModel.exact(values[rejected]), readings.get(i)).doubleValue()
+                    : ofReadings[i];
+          }
+          return steps;
+        });
+  }
+
   /** The milliseconds of some pumps in one window. */
   private final class Window {
     private final List<Double> values = new ArrayList<>();
@@ -284,11 +323,7 @@ public final class HeldModel {
 
     Window(Formula argument, Formula condition, List<String> pumps, int from, int to) {
       for (String pump : pumps) {
-        Object previous = null;
-        Object[] before = resultsOf(argument, pump);
-        for (int time = from - 1; time >= 0 && previous == null; time--) {
-          previous = before[time];
-        }
+        double[] steps = stepsOf(argument, condition, pump);
         for (int time = from; time < to; time++) {
           Object value = at(argument, pump, time);
           boolean holds = holds(condition, pump, time);
@@ -298,12 +333,8 @@ public final class HeldModel {
           if (value != null && holds) {
             values.add(number(value));
             times.add(time);
-            increase +=
-                previous == null
-                    ? 0
-                    : number(value) - (number(value) < number(previous) ? 0 : number(previous));
+            increase += steps[time];
           }
-          previous = value == null ? previous : value;
         }
       }
     }

@@ -25,11 +25,30 @@ public enum Statistic {
   AREA,
   /** The ticks that {@link #AREA} covers. */
   COVERED,
-  /** The increase of a counter from its first finite value to its last, by the {@link StepRule}. */
+  /**
+   * The sum of the {@linkplain CounterRule#directStep direct steps} of a counter. Only nodes of
+   * 0.6.0 request this statistic and the next two.
+   */
   INCREASE,
   /** As DOUBLE; NaN if no value is finite. */
   FIRST_FINITE,
-  LAST_FINITE;
+  LAST_FINITE,
+  /** This and the following are the components of the {@link CounterRun} of the finite values. */
+  RUN_FIRST,
+  RUN_RESUMED,
+  /** NaN if no value is finite. */
+  RUN_INCREASE,
+  RUN_PREVIOUS,
+  RUN_LAST;
+
+  /** The statistics of a {@link CounterRun}, in the order of its components. */
+  public static final List<Statistic> RUN =
+      List.of(RUN_FIRST, RUN_RESUMED, RUN_INCREASE, RUN_PREVIOUS, RUN_LAST);
+
+  /** Returns whether computing it applies a {@link CounterRule}. */
+  boolean isOfCounter() {
+    return compareTo(INCREASE) >= 0;
+  }
 
   /** Returns the detail that a bucket needs to provide this statistic. */
   Bucket.Detail detail() {
@@ -39,6 +58,7 @@ public enum Statistic {
       case LEAST, GREATEST -> Bucket.Detail.EXTREMES;
       case SUM -> Bucket.Detail.SUM;
       case AREA, COVERED, INCREASE, FIRST_FINITE, LAST_FINITE -> Bucket.Detail.STEPS;
+      case RUN_FIRST, RUN_RESUMED, RUN_INCREASE, RUN_PREVIOUS, RUN_LAST -> Bucket.Detail.STEPS;
     };
   }
 
@@ -63,7 +83,7 @@ public enum Statistic {
   public TSDataType type(TSDataType series) {
     return switch (this) {
       case COUNT, FIRST_MS, LAST_MS -> TSDataType.INT64;
-      case SUM, AREA, COVERED, INCREASE, FIRST_FINITE, LAST_FINITE -> TSDataType.DOUBLE;
+      case SUM, AREA, COVERED, INCREASE, FIRST_FINITE, LAST_FINITE, RUN_INCREASE -> TSDataType.DOUBLE;
       default -> series;
     };
   }

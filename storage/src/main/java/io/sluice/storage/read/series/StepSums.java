@@ -5,54 +5,68 @@ import org.apache.tsfile.enums.TSDataType;
 
 /** Adds up the steps between points that arrive in ascending order. Not thread-safe. */
 final class StepSums {
-  private final StepRule rule;
+  private final double holdMax;
+
+  /** Null if no statistic of a counter is needed. */
+  private final CounterRule rule;
+
+  private final CounterRun.Builder run;
   private boolean started;
   private long lastTime;
   private double lastValue;
   private double area;
   private double covered;
   private long longestGap;
-  private double firstFinite = Double.NaN;
-  private double lastFinite = Double.NaN;
-  private double increase;
+
+  /** See {@link Statistic#INCREASE}. */
+  private double directSteps;
 
   /** See {@link Bucket.Steps#fall}. */
   private double fall;
 
-  StepSums(StepRule rule) {
+  StepSums(double holdMax, CounterRule rule) {
+    this.holdMax = holdMax;
     this.rule = rule;
+    this.run = new CounterRun.Builder(rule);
   }
 
   void add(KeyedPoints points) {
+    Object values = points.values();
     for (int i = points.from(); i < points.to(); i++) {
-      add(points.keys()[i], numberAt(points.values(), i));
+      double number = numberAt(values, i);
+      hold(points.keys()[i], number);
+      if (rule != null && Double.isFinite(number)) {
+        count(
+            values instanceof long[] longs
+                ? longs[i]
+                : rule.floating() ? Double.doubleToRawLongBits(number) : (long) number);
+      }
     }
   }
 
-  /** Adds a bucket whose steps the rule {@linkplain StepRule#canUse can use}. */
+  /** Adds a bucket that {@linkplain Summary.Needs#areMetBy meets the needs}. */
   void add(TSDataType type, Bucket bucket) {
     Bucket.Steps steps = bucket.steps();
-    double first = Bucket.number(type, bucket.first());
-    add(bucket.times().first(), first);
+    hold(bucket.times().first(), Bucket.number(type, bucket.first()));
     lastTime = bucket.times().last();
     lastValue = Bucket.number(type, bucket.last());
-    lastFinite = lastValue;
     area += steps.area();
     covered += (double) (lastTime - bucket.times().first());
     longestGap = Math.max(longestGap, steps.longestGap());
-    increase +=
-        steps.fall() > 0 && !rule.isReset(steps.fall())
-            ? lastValue - first + rule.overflow(steps.fall())
-            : steps.increase();
-    if (steps.fall() != 0) {
-      addFall(steps.fall());
+    if (rule != null) {
+      count(bucket.first());
+      run.add(rule.runOf(bucket).orElseThrow());
+      directSteps += rule.difference(bucket.first(), bucket.last());
+      if (steps.fall() != 0) {
+        addFall(steps.fall());
+      }
     }
   }
 
-  private void add(long time, double value) {
+  private void hold(long time, double value) {
     if (started) {
       long gap = time - lastTime < 0 ? Long.MAX_VALUE : time - lastTime;
-      double held = (double) gap < rule.holdMax() ? (double) gap : rule.holdMax();
+      double held = (double) gap < holdMax ? (double) gap : holdMax;
       area += lastValue * held;
       covered += held;
       longestGap = Math.max(longestGap, gap);
@@ -60,17 +74,17 @@ final class StepSums {
     started = true;
     lastTime = time;
     lastValue = value;
-    if (Double.isFinite(value)) {
-      if (Double.isNaN(lastFinite)) {
-        firstFinite = value;
-      } else {
-        increase += rule.increase(lastFinite, value);
+  }
+
+  private void count(long value) {
+    if (!run.isEmpty()) {
+      directSteps += rule.directStep(run.last(), value);
+      double rise = rule.difference(run.last(), value);
+      if (rise < 0) {
+        addFall(-rise);
       }
-      if (value < lastFinite) {
-        addFall(lastFinite - value);
-      }
-      lastFinite = value;
     }
+    run.add(value);
   }
 
   private void addFall(double size) {
@@ -94,14 +108,21 @@ final class StepSums {
     return switch (statistic) {
       case AREA -> area;
       case COVERED -> covered;
-      case INCREASE -> increase;
-      case FIRST_FINITE -> firstFinite;
-      case LAST_FINITE -> lastFinite;
-      default -> throw new IllegalArgumentException(statistic + " does not depend on steps");
+      case INCREASE -> directSteps;
+      case FIRST_FINITE -> run.isEmpty() ? Double.NaN : rule.number(run().first());
+      case LAST_FINITE -> run.isEmpty() ? Double.NaN : rule.number(run().last());
+      case RUN_INCREASE -> run.isEmpty() ? Double.NaN : run().increase();
+      default -> throw new IllegalArgumentException(statistic + " is not a sum of steps");
     };
   }
 
+  CounterRun run() {
+    return run.build();
+  }
+
   Bucket.Steps toSteps() {
-    return new Bucket.Steps(area, longestGap, increase, fall);
+    CounterRun all = run();
+    return new Bucket.Steps(
+        area, longestGap, fall, new Bucket.Counter(all.resumed(), all.increase(), all.previous()));
   }
 }

@@ -33,8 +33,12 @@ final class Summary {
   /** The lowest detail of the needs and of the buckets that were added. */
   private Bucket.Detail detail;
 
-  /** The work that the requested statistics need, besides counting the points. */
-  record Needs(Bucket.Detail detail, boolean sum, boolean least, boolean greatest, StepRule rule) {
+  /**
+   * The work that the requested statistics need, besides counting the points.
+   *
+   * @param counter null if no statistic is that of a counter
+   */
+  record Needs(Bucket.Detail detail, boolean sum, boolean least, boolean greatest, boolean directSteps, double holdMax, CounterRule counter) {
     static Needs of(TSDataType type, List<Statistic> statistics, StepRule rule) {
       return new Needs(
           statistics.stream()
@@ -45,7 +49,9 @@ final class Summary {
           statistics.contains(Statistic.SUM),
           statistics.contains(Statistic.LEAST),
           statistics.contains(Statistic.GREATEST),
-          rule);
+          statistics.contains(Statistic.INCREASE),
+          rule.holdMax(),
+          statistics.stream().anyMatch(Statistic::isOfCounter) ? CounterRule.of(rule, type) : null);
     }
 
     boolean values() {
@@ -54,7 +60,13 @@ final class Summary {
 
     boolean areMetBy(Bucket bucket) {
       return bucket.detail().includes(detail)
-          && (detail != Bucket.Detail.STEPS || rule.canUse(bucket.steps()));
+          && (detail != Bucket.Detail.STEPS || hasSteps(bucket));
+    }
+
+    private boolean hasSteps(Bucket bucket) {
+      return (double) bucket.steps().longestGap() <= holdMax
+          && (!directSteps || bucket.steps().fall() == 0)
+          && (counter == null || counter.runOf(bucket).isPresent());
     }
   }
 
@@ -62,7 +74,7 @@ final class Summary {
     this.type = type;
     this.needs = needs;
     this.detail = needs.detail();
-    this.steps = detail == Bucket.Detail.STEPS ? new StepSums(needs.rule()) : null;
+    this.steps = detail == Bucket.Detail.STEPS ? new StepSums(needs.holdMax(), needs.counter()) : null;
   }
 
   /**
@@ -219,6 +231,10 @@ final class Summary {
           case LAST -> last;
           case LEAST -> extreme(least);
           case GREATEST -> extreme(greatest);
+          case RUN_FIRST -> converted(steps.run().first());
+          case RUN_RESUMED -> converted(steps.run().resumed());
+          case RUN_PREVIOUS -> converted(steps.run().previous());
+          case RUN_LAST -> converted(steps.run().last());
           default -> ordered(steps.get(statistic));
         };
     if (column instanceof long[] longs) {

@@ -81,6 +81,10 @@ public record Pass(
       Optional<Long> next =
           reach.rows().findRow(later, /* latest= */ false).map(PointLookup.Row::time);
       Optional<TimeRange> untilNext = next.map(time -> later.intersect(TimeRange.before(time)));
+      affected.addAll(
+          reach
+              .further()
+              .affectedBy(reach.spansWindows() ? times.span(untilNext.orElse(later)) : times));
       switch (reach.shape()) {
         case DIFFERENCE -> next.ifPresent(time -> affected.add(new TimeRange(time, time)));
         case STEP -> affected.add(untilNext.orElse(later));

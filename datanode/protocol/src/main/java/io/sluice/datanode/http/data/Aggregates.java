@@ -17,9 +17,10 @@ import org.apache.tsfile.enums.TSDataType;
  * What a link computes for each window.
  *
  * @param attributes those of {@code time_weighted_avg}
+ * @param counter the attributes of {@code counter_increase}
  */
-record Aggregates(List<WindowFunction> functions, List<Attribute> attributes) {
-  /** Reads {@code functions}, {@code method} and {@code max_gap}. */
+record Aggregates(List<WindowFunction> functions, List<Attribute> attributes, List<Attribute> counter) {
+  /** Reads {@code functions} and the parameters of the functions. */
   static Aggregates parse(LinkParameters parameters, LinkTimes times, Holding holding)
       throws HttpException {
     boolean held = holding.hold() != null && !holding.automatic();
@@ -50,7 +51,27 @@ record Aggregates(List<WindowFunction> functions, List<Attribute> attributes) {
           "The parameters method and max_gap apply only to time_weighted_avg. Add it to functions,"
               + " or remove them.");
     }
-    return new Aggregates(List.copyOf(functions), attributes);
+    List<Attribute> counter = new ArrayList<>();
+    addAmount(parameters, "tolerance", "tolerance", counter);
+    addAmount(parameters, "wraps_at", "wrapsAt", counter);
+    if (!counter.isEmpty() && !functions.contains(WindowFunction.COUNTER_INCREASE)) {
+      throw HttpException.badRequest(
+          "The parameters tolerance and wraps_at apply only to counter_increase. Add it to"
+              + " functions, or remove them.");
+    }
+    return new Aggregates(List.copyOf(functions), attributes, List.copyOf(counter));
+  }
+
+  private static void addAmount(
+      LinkParameters parameters, String name, String attribute, List<Attribute> attributes)
+      throws HttpException {
+    if (parameters.has(name)) {
+      String amount = parameters.get(name, "");
+      if (!amount.matches("\\d{1,30}(\\.\\d{1,30})?")) {
+        throw parameters.invalid(name, "Use a number that is not negative, such as 0.5 or 65536.");
+      }
+      attributes.add(new Attribute(attribute, amount));
+    }
   }
 
   private static WindowFunction function(String word, LinkParameters parameters)
@@ -126,6 +147,10 @@ record Aggregates(List<WindowFunction> functions, List<Attribute> attributes) {
     return new Expression.Call(
         function.word(),
         List.of(value),
-        function == WindowFunction.TIME_WEIGHTED_AVG ? attributes : List.of());
+        switch (function) {
+          case TIME_WEIGHTED_AVG -> attributes;
+          case COUNTER_INCREASE -> counter;
+          default -> List.of();
+        });
   }
 }

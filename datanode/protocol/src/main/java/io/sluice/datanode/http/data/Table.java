@@ -23,7 +23,9 @@ enum Table {
       "hold",
       "layout",
       "method",
-      "max_gap");
+      "max_gap",
+      "tolerance",
+      "wraps_at");
 
   /** Tells the user how to get a smaller result. */
   final String remedy;

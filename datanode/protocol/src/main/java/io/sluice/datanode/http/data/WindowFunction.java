@@ -34,8 +34,8 @@ enum WindowFunction {
   boolean needsNumber(boolean held) {
     return switch (this) {
       case MIN_VALUE, MAX_VALUE, SUM -> true;
-      case AVG, COUNTER_INCREASE -> !held;
-      case COUNT, FIRST_VALUE, LAST_VALUE, TIME_WEIGHTED_AVG, COVERAGE -> false;
+      case AVG -> !held;
+      case COUNT, FIRST_VALUE, LAST_VALUE, TIME_WEIGHTED_AVG, COUNTER_INCREASE, COVERAGE -> false;
     };
   }
 }

@@ -80,6 +80,8 @@ class DataLinksTest extends LinkFixture {
           every=1h&method=step                   | only to time_weighted_avg
           every=1h&max_gap=1h&hold=true          | write hold=10m
           every=1h&functions=time_weighted_avg&method=cubic | Use linear or step
+          every=1h&tolerance=1                   | only to counter_increase
+          every=1h&functions=counter_increase&wraps_at=-1 | such as 0.5 or 65536
           every=1h&layout=tall                   | Use long or wide
           """)
   void wrongWindowsSayWhatToChange(String parameters, String message) throws Exception {

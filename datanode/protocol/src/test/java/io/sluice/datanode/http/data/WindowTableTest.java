@@ -58,6 +58,26 @@ class WindowTableTest extends LinkFixture {
         .startsWith("max_value needs numbers");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "52000, 51999.5, 52007, '', 7.0",
+    "52000, 0, 52007, '', 7.0",
+    "52000, 0, 52007, &tolerance=0, 52007.0",
+    "5, 4, 12, &tolerance=1.5, 7.0",
+    "65530, 65535, 1, &wraps_at=65536, 7.0"
+  })
+  void aCounterHasTheRuleAndTheAttributesOfSql(
+      String first, String second, String third, String parameters, String increase)
+      throws Exception {
+    insert("a", "DOUBLE", first, second, third);
+
+    for (String hold : List.of("", "&hold=true", "&hold=false")) {
+      assertThat(rows("windows.csv?series=root.**&functions=counter_increase" + parameters + hold + MORNING))
+          .first(InstanceOfAssertFactories.STRING)
+          .endsWith("," + increase);
+    }
+  }
+
   @Test
   void heldValuesHaveTheirCoverage() throws Exception {
     insertSitesOfFourTypes();

@@ -28,6 +28,12 @@ public final class Arguments {
     }
   }
 
+  static void requireNumberOrBoolean(TSDataType type, Attributes attributes) throws StatusException {
+    if (type != TSDataType.BOOLEAN) {
+      requireNumber(type, attributes);
+    }
+  }
+
   /** One argument of a function of rows, which is a number. Refused in IoTDB's words. */
   public static void requireNumber(List<ColumnExpression> arguments, Attributes attributes)
       throws StatusException {

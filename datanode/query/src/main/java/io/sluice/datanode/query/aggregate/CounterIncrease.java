@@ -2,7 +2,8 @@ package io.sluice.datanode.query.aggregate;
 
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
-import io.sluice.datanode.query.aggregate.PointLookup.Point;
+import io.sluice.storage.read.series.CounterRule;
+import io.sluice.storage.read.series.CounterRun;
 import io.sluice.storage.read.series.Statistic;
 import io.sluice.storage.read.series.StepRule;
 import java.util.List;
@@ -16,10 +17,6 @@ import org.apache.tsfile.enums.TSDataType;
  * added, and accumulators merged, in ascending order of time.
  */
 final class CounterIncrease implements Accumulator {
-  /** The arguments of a row that stands for several points. */
-  private static final List<Statistic> STATISTICS =
-      List.of(Statistic.FIRST_FINITE, Statistic.LAST_FINITE, Statistic.INCREASE);
-
   static final AggregateFunction FUNCTION =
       new AggregateFunction() {
         @Override
@@ -37,111 +34,145 @@ final class CounterIncrease implements Accumulator {
         public Aggregation of(List<TSDataType> types, Attributes attributes, PointLookup lookup)
             throws StatusException {
           Arguments.require(1, types, attributes);
-          Arguments.requireNumber(types.get(0), attributes);
-          StepRule counter = ruleOf(attributes);
+          Arguments.requireNumberOrBoolean(types.get(0), attributes);
+          StepRule settings = ruleOf(attributes);
           if (lookup == null) {
             throw attributes.refusal(
                 "is not allowed if its argument or the WHERE clause contains a function of several rows or a user-defined function");
           }
-          var adjacent = new AdjacentPoints(lookup.finite(), Long.MAX_VALUE);
+          var readings = new CounterReadings(CounterRule.of(settings, types.get(0)), lookup);
+          var series = new Series(readings);
+          Reach.Rows finite =
+              (times, latest) -> lookup.findRow(times, latest, CounterReadings::isReading);
           return new Aggregation(
               TSDataType.DOUBLE,
-              () -> new CounterIncrease(counter, adjacent),
+              () -> new CounterIncrease(series),
               true,
-              Optional.of(Reach.ofDifference(lookup.finite())),
-              Optional.of(new Aggregation.Steps(STATISTICS, counter)));
+              Optional.of(new Reach(Reach.Shape.DIFFERENCE, finite, Long.MAX_VALUE, readings)),
+              Optional.of(new Aggregation.Steps(Statistic.RUN, settings)));
         }
       };
 
-  private final StepRule counter;
-  private final AdjacentPoints adjacent;
+  private final Series series;
 
-  /** Both are null until a point is added. */
-  private Point first;
+  /** The readings whose steps are not yet part of {@link #increase}. */
+  private CounterRun.Builder own;
 
-  private Point last;
+  /** The readings of the query that precede {@link #own}. */
+  private Optional<CounterRun> earlier = Optional.empty();
 
-  /** The point before {@link #first} among the rows of the query; null if there is none. */
-  private Point previous;
-
-  private boolean hasPoints;
+  private boolean hasResult;
   private double increase;
+
+  /** What the accumulators of all groups of one series share. */
+  private static final class Series {
+    final CounterReadings readings;
+
+    /** The readings before those of {@link #adding}. */
+    final CounterRun.Builder passed;
+
+    /** The readings of the accumulator that has added the latest row; null before that. */
+    CounterRun.Builder adding;
+
+    /** Null before the first window is complete. */
+    RangeCounter counter;
+
+    Series(CounterReadings readings) {
+      this.readings = readings;
+      this.passed = new CounterRun.Builder(readings.rule());
+    }
+
+    /** Begins the readings of the next accumulator, and returns all earlier ones. */
+    Optional<CounterRun> continueWith(CounterRun.Builder next) {
+      if (adding != null) {
+        passed.add(adding.build());
+      }
+      adding = next;
+      return passed.isEmpty() ? Optional.empty() : Optional.of(passed.build());
+    }
+  }
 
   static StepRule ruleOf(Attributes attributes) throws StatusException {
     attributes.requireOnly(List.of("wrapsAt", "tolerance"));
-    var rule =
-        new StepRule(
-            StepRule.PLAIN.holdMax(),
-            attributes.number("wrapsAt", 0),
-            attributes.number("tolerance", 0));
-    if (!(rule.wrapsAt() >= 0 && rule.tolerance() >= 0)) {
+    double wrapsAt = attributes.number("wrapsAt", 0);
+    double tolerance = attributes.number("tolerance", 0);
+    if (!(wrapsAt >= 0 && tolerance >= 0)) {
       throw attributes.refusal("takes numbers that are not negative as 'wrapsAt' and 'tolerance'");
     }
-    return rule;
+    return new StepRule(
+        StepRule.PLAIN.holdMax(),
+        wrapsAt,
+        attributes.get("tolerance") == null ? StepRule.RELATIVE : tolerance);
   }
 
-  private CounterIncrease(StepRule counter, AdjacentPoints adjacent) {
-    this.counter = counter;
-    this.adjacent = adjacent;
+  private CounterIncrease(Series series) {
+    this.series = series;
+    this.own = new CounterRun.Builder(series.readings.rule());
   }
 
   @Override
   public void add(Column times, Column[] arguments, int from, int to) {
-    Column values = arguments[0];
     for (int row = from; row < to; row++) {
-      if (!values.isNull(row) && Double.isFinite(values.getDouble(row))) {
-        Point point = Point.of(times, values, row);
-        append(point, adjacent.latest());
-        last = point;
-        if (arguments.length > 1) {
-          last = Point.of(times, arguments[1], row);
-          increase += arguments[2].getDouble(row);
-        }
+      if (arguments.length > 1) {
+        CounterReadings.runOf(arguments, row).ifPresent(run -> begun().add(run));
+      } else if (CounterReadings.isReading(arguments[0], row)) {
+        begun().add(CounterReadings.valueOf(arguments[0], row));
       }
     }
-    if (last != null) {
-      adjacent.added(last, times, values, times.getPositionCount());
+  }
+
+  private CounterRun.Builder begun() {
+    if (own.isEmpty()) {
+      earlier = series.continueWith(own);
     }
+    return own;
   }
 
   @Override
   public void merge(Accumulator other) {
     var later = (CounterIncrease) other;
-    if (later.first != null) {
-      append(later.first, later.previous);
-      last = later.last;
-      join(later);
+    if (!later.own.isEmpty()) {
+      earlier = own.isEmpty() ? later.earlier : earlier;
+      own.add(later.own.build());
     }
-  }
-
-  private void append(Point point, Point itsPrevious) {
-    if (first == null) {
-      first = point;
-      previous = itsPrevious;
-      hasPoints = true;
-    } else {
-      increase += counter.increase(last.value(), point.value());
-    }
-  }
-
-  @Override
-  public void join(Accumulator other) {
-    increase += ((CounterIncrease) other).increase;
-    hasPoints |= ((CounterIncrease) other).hasPoints;
   }
 
   @Override
   public void bound(TimeRange window, boolean endIncluded) throws StatusException {
-    if (first != null) {
-      Point before = previous == null ? adjacent.beforeFirst(window) : previous;
-      increase += before == null ? 0 : counter.increase(before.value(), first.value());
+    if (series.counter == null) {
+      series.counter = new RangeCounter(series.readings, window.first());
+    }
+    if (!own.isEmpty()) {
+      series.counter.restartAfter(earlier);
+      increase += series.counter.stepThrough(own.build());
+      hasResult = true;
+      own = new CounterRun.Builder(series.readings.rule());
     }
   }
 
   @Override
-  public void write(ColumnBuilder results) {
-    if (hasPoints) {
-      results.writeDouble(increase);
+  public void join(Accumulator other) throws StatusException {
+    increase += ((CounterIncrease) other).total();
+    hasResult |= ((CounterIncrease) other).hasReadings();
+  }
+
+  private boolean hasReadings() {
+    return hasResult || !own.isEmpty();
+  }
+
+  /** A group that is not a time window counts only the steps between its own readings. */
+  private double total() throws StatusException {
+    if (own.isEmpty()) {
+      return increase;
+    }
+    var none = new CounterReadings(series.readings.rule(), (times, latest, any) -> Optional.empty());
+    return increase + new RangeCounter(none, Long.MIN_VALUE).stepThrough(own.build());
+  }
+
+  @Override
+  public void write(ColumnBuilder results) throws StatusException {
+    if (hasReadings()) {
+      results.writeDouble(total());
     } else {
       results.appendNull();
     }

@@ -54,7 +54,7 @@ public record HeldAggregate(
         yield new HeldAggregate(Sum.inUnits((double) unit), IntervalColumn.AREA);
       }
       case "counter_increase" -> {
-        requireNumberOrBoolean(types, attributes);
+        Arguments.requireNumberOrBoolean(types.get(0), attributes);
         yield new HeldAggregate(
             Sum.inUnits(1), List.of(IntervalColumn.INCREASE), CounterIncrease.ruleOf(attributes));
       }
@@ -103,7 +103,7 @@ public record HeldAggregate(
 
   private static void requireSteps(List<TSDataType> types, Attributes attributes, List<String> keys)
       throws StatusException {
-    requireNumberOrBoolean(types, attributes);
+    Arguments.requireNumberOrBoolean(types.get(0), attributes);
     if (attributes.get("maxGap") != null) {
       throw attributes.refusal("has no 'maxGap' with HOLD. Write the limit as in HOLD FOR 10m.");
     } else if (attributes.get("edges") != null
@@ -112,12 +112,5 @@ public record HeldAggregate(
           "always uses steps with HOLD. Omit 'method' and 'edges', or omit HOLD to connect the points with lines.");
     }
     attributes.requireOnly(keys);
-  }
-
-  private static void requireNumberOrBoolean(List<TSDataType> types, Attributes attributes)
-      throws StatusException {
-    if (types.get(0) != TSDataType.BOOLEAN) {
-      Arguments.requireNumber(types.get(0), attributes);
-    }
   }
 }

@@ -1,4 +1,5 @@
 package io.sluice.datanode.query.held;
+import io.sluice.datanode.query.aggregate.CounterReadings;
 
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.query.aggregate.IntervalColumn;
@@ -22,7 +23,7 @@ import org.apache.tsfile.read.common.block.column.LongColumn;
  */
 public final class IntervalColumns {
   private final Argument argument;
-  private final Counter counter;
+  private final HeldCounter counter;
   private final Map<IntervalColumn, Column> computed = new EnumMap<>(IntervalColumn.class);
 
   private TsBlock block;
@@ -48,7 +49,7 @@ public final class IntervalColumns {
       ColumnExpression condition,
       ColumnExpression hasPoint) {}
 
-  public IntervalColumns(Argument argument, Counter counter) {
+  public IntervalColumns(Argument argument, HeldCounter counter) {
     this.argument = argument;
     this.counter = counter;
   }
@@ -145,15 +146,16 @@ public final class IntervalColumns {
     return new DoubleColumn(areas.length, nulls, areas);
   }
 
-  /** The counter also follows the values at which the condition is false. */
-  private Column steps() {
+  private Column steps() throws StatusException {
     double[] steps = new double[excluded.length];
     boolean[] missing = excluded.clone();
     for (int row = 0; row < steps.length; row++) {
-      if (values.isNull(row) || !Double.isFinite(Order.number(values, row))) {
+      if (!CounterReadings.isReading(values, row)) {
         missing[row] = true;
+      } else if (excluded[row]) {
+        counter.reject(CounterReadings.valueOf(values, row));
       } else {
-        steps[row] = counter.stepTo(Order.number(values, row));
+        steps[row] = counter.stepTo(CounterReadings.valueOf(values, row));
       }
     }
     return new DoubleColumn(steps.length, Nulls.orNone(missing), steps);

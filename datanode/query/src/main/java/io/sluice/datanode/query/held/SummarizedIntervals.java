@@ -1,4 +1,8 @@
 package io.sluice.datanode.query.held;
+import io.sluice.common.status.StatusException;
+import io.sluice.storage.read.series.CounterRun;
+import java.util.Optional;
+import io.sluice.datanode.query.aggregate.CounterReadings;
 
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.TimeSet;
@@ -27,7 +31,7 @@ import org.apache.tsfile.read.common.block.TsBlockBuilder;
  */
 public final class SummarizedIntervals {
   private final HeldValue state;
-  private final Counter counter;
+  private final HeldCounter counter;
   private final List<IntervalColumn> columns;
   private final LongUnaryOperator borders;
   private final TsBlockBuilder rows;
@@ -39,10 +43,12 @@ public final class SummarizedIntervals {
   public static final class Summaries {
     private final int panes;
     private final Map<Statistic, Column> columns;
+    private final Column[] run;
     private int next;
 
     public Summaries(int panes, Map<Statistic, Column> columns) {
       this.panes = panes;
+      this.run = Statistic.RUN.stream().map(columns::get).toArray(Column[]::new);
       this.columns = columns;
     }
 
@@ -87,7 +93,7 @@ public final class SummarizedIntervals {
    */
   public SummarizedIntervals(
       HeldValue state,
-      Counter counter,
+      HeldCounter counter,
       List<IntervalColumn> columns,
       TSDataType type,
       LongUnaryOperator borders) {
@@ -115,7 +121,7 @@ public final class SummarizedIntervals {
             case AREA -> List.of(Statistic.AREA, Statistic.COVERED);
             case TICKS, KNOWN -> List.of(Statistic.COVERED);
             case INCREASE ->
-                List.of(Statistic.FIRST_FINITE, Statistic.LAST_FINITE, Statistic.INCREASE);
+                Statistic.RUN;
             case VALUE, OTHER_VALUE, LAST, FIRST_TIME, LAST_TIME, LENGTH -> List.<Statistic>of();
           });
     }
@@ -123,7 +129,7 @@ public final class SummarizedIntervals {
   }
 
   /** Returns the intervals of a range, which is not empty and cuts no pane. Call this once. */
-  public TsBlock of(TimeRange range, Summaries summaries) {
+  public TsBlock of(TimeRange range, Summaries summaries) throws StatusException {
     long time = range.first();
     for (int pane = summaries.nextIn(range); pane >= 0; pane = summaries.nextIn(range)) {
       long first = summaries.of(Statistic.FIRST_MS).getLong(pane);
@@ -140,7 +146,7 @@ public final class SummarizedIntervals {
   }
 
   /** Adds the time from the first point of a pane until just before its last one. */
-  private void addPoints(long first, long last, Summaries summaries, int pane) {
+  private void addPoints(long first, long last, Summaries summaries, int pane) throws StatusException {
     rows.getTimeColumnBuilder().writeLong(first);
     for (int i = 0; i < columns.size(); i++) {
       ColumnBuilder column = rows.getColumnBuilder(i);
@@ -162,18 +168,17 @@ public final class SummarizedIntervals {
     rows.declarePosition();
   }
 
-  private void writeIncrease(Summaries summaries, int pane, ColumnBuilder column) {
-    double first = summaries.number(Statistic.FIRST_FINITE, pane);
-    if (Double.isNaN(first)) {
+  private void writeIncrease(Summaries summaries, int pane, ColumnBuilder column) throws StatusException {
+    Optional<CounterRun> run = CounterReadings.runOf(summaries.run, pane);
+    if (run.isEmpty()) {
       column.appendNull();
     } else {
-      column.writeDouble(counter.stepTo(first) + summaries.number(Statistic.INCREASE, pane));
-      counter.stepTo(summaries.number(Statistic.LAST_FINITE, pane));
+      column.writeDouble(counter.stepThrough(run.get()));
     }
   }
 
   /** Adds a range in which only the first timestamp can have a point. */
-  private void hold(long first, long last) {
+  private void hold(long first, long last) throws StatusException {
     for (long time = first; ; ) {
       boolean known = state.isKnownAt(time);
       long end = Math.min(last, borders.applyAsLong(time));
@@ -194,7 +199,7 @@ public final class SummarizedIntervals {
     }
   }
 
-  private void writeKnown(IntervalColumn wanted, long first, long last, ColumnBuilder column) {
+  private void writeKnown(IntervalColumn wanted, long first, long last, ColumnBuilder column) throws StatusException {
     long ticks = Lengths.between(first, last);
     switch (wanted) {
       case VALUE, OTHER_VALUE, FIRST, LAST, LEAST, GREATEST ->
@@ -206,7 +211,7 @@ public final class SummarizedIntervals {
       case AREA -> column.writeDouble(number() * (double) ticks);
       case INCREASE -> {
         if (Double.isFinite(number())) {
-          column.writeDouble(counter.stepTo(number()));
+          column.writeDouble(counter.stepTo(CounterReadings.valueOf(state.column(), state.row())));
         } else {
           column.appendNull();
         }

@@ -14,7 +14,7 @@ import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.read.common.block.TsBlock;
 
 /** Finds a value of an aggregate's argument with a scan of its own, to which the WHERE applies. */
-record ArgumentLookup(Scans scans, Expression argument, Expression where, boolean onlyFinite)
+record ArgumentLookup(Scans scans, Expression argument, Expression where)
     implements PointLookup {
   /**
    * Returns null if values depend on other rows, so that a separate scan would compute different
@@ -24,7 +24,7 @@ record ArgumentLookup(Scans scans, Expression argument, Expression where, boolea
    */
   static ArgumentLookup of(Scans scans, Expression argument, Expression where) {
     boolean dependent = needsOtherRows(argument) || (where != null && needsOtherRows(where));
-    return dependent ? null : new ArgumentLookup(scans, argument, where, /* onlyFinite= */ false);
+    return dependent ? null : new ArgumentLookup(scans, argument, where);
   }
 
   static boolean needsOtherRows(Expression expression) {
@@ -34,23 +34,18 @@ record ArgumentLookup(Scans scans, Expression argument, Expression where, boolea
   }
 
   @Override
-  public PointLookup finite() {
-    return new ArgumentLookup(scans, argument, where, /* onlyFinite= */ true);
-  }
-
-  @Override
-  public Optional<Row> findRow(TimeRange times, boolean latest) throws StatusException {
+  public Optional<Row> findRow(TimeRange times, boolean latest, Filter filter) throws StatusException {
     if (times.empty()) {
       return Optional.empty();
     }
     Scans.Scan scan = scans.scan();
     ColumnExpression compiled = scan.compiler().compile(argument);
-    long limitRows = argument instanceof Expression.Series && !onlyFinite ? 1 : 0;
+    long limitRows = argument instanceof Expression.Series && filter.equals(Filter.ANY) ? 1 : 0;
     try (RowBlocks rows = scan.open(times, where, latest, limitRows, Profile.NONE)) {
       for (TsBlock block = rows.next(); block != null; block = rows.next()) {
         Column values = compiled.evaluate(block);
         for (int row = 0; row < block.getPositionCount(); row++) {
-          if (!values.isNull(row) && (!onlyFinite || Double.isFinite(values.getDouble(row)))) {
+          if (!values.isNull(row) && filter.accepts(values, row)) {
             return Optional.of(new Row(block.getTimeByIndex(row), values.getRegionCopy(row, 1)));
           }
         }

@@ -7,7 +7,7 @@ import io.sluice.datanode.query.aggregate.Aggregation;
 import io.sluice.datanode.query.aggregate.HeldAggregate;
 import io.sluice.datanode.query.aggregate.IntervalColumn;
 import io.sluice.datanode.query.expression.ColumnExpression;
-import io.sluice.datanode.query.held.Counter;
+import io.sluice.datanode.query.held.HeldCounter;
 import io.sluice.datanode.query.held.HeldValue;
 import io.sluice.datanode.query.held.IntervalColumns;
 import io.sluice.datanode.query.held.PeriodGrouping;
@@ -78,7 +78,7 @@ final class HeldAggregatePlan implements RowSource {
         new HeldTerm.Key(
             call.arguments(), wanted.holding().conditions().of(call), aggregate.counter());
     if (!terms.containsKey(key)) {
-      terms.put(key, new HeldTerm(key, periods == null ? new HeldScan(scans) : periods));
+      terms.put(key, new HeldTerm(key, scans, periods == null ? new HeldScan(scans) : periods));
     }
     HeldTerm term = terms.get(key);
     term.add(target, aggregate);
@@ -189,7 +189,7 @@ final class HeldAggregatePlan implements RowSource {
       for (HeldTerm term : some) {
         List<HeldValue> own =
             Stream.generate(states::next).limit(term.scan().inputs().size()).toList();
-        Counter counter = term.counterBefore(times.first(), own);
+        HeldCounter counter = term.counterBefore(times.first(), own);
         if (panes != null && term.isSummarized()) {
           summaries.add(term, own.get(0), counter);
         } else {

@@ -1,4 +1,6 @@
 package io.sluice.datanode.query.plan;
+import io.sluice.datanode.query.aggregate.PointLookup.Row;
+import io.sluice.datanode.query.aggregate.CounterReadings;
 
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
@@ -11,7 +13,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.apache.iotdb.udf.api.access.Row;
 
 /** Says which windows of a held aggregate change with a point, for continuous queries. */
 record HeldLineage(HeldStates states, HeldTerm term, HeldAggregate aggregate) {
@@ -23,7 +24,7 @@ record HeldLineage(HeldStates states, HeldTerm term, HeldAggregate aggregate) {
 
   private Lineage.Term ofValue(HeldStates.Input input) {
     long ticksMax = isCounter() ? Long.MAX_VALUE : states.hold().ticksMax();
-    var reach = new Reach(Reach.Shape.STEP, new NextPoint(this, input.series()), ticksMax);
+    var reach = new Reach(Reach.Shape.STEP, new NextPoint(this, input.series()), ticksMax, further());
     return new Lineage.Term(Set.of(input.series().key()), List.of(reach), Lineage.Role.HELD);
   }
 
@@ -40,8 +41,12 @@ record HeldLineage(HeldStates states, HeldTerm term, HeldAggregate aggregate) {
 
   private Lineage.Term ofGap(
       SelectedSeries.Found series, Reach.Shape shape, SelectedSeries.Found endedBy) {
-    var reach = new Reach(shape, new NextPoint(this, endedBy), Long.MAX_VALUE);
+    var reach = new Reach(shape, new NextPoint(this, endedBy), Long.MAX_VALUE, further());
     return new Lineage.Term(Set.of(series.key()), List.of(reach), Lineage.Role.GAPS);
+  }
+
+  private Reach.Further further() {
+    return isCounter() ? term.readings() : Reach.Further.NONE;
   }
 
   private boolean isCounter() {
@@ -49,7 +54,7 @@ record HeldLineage(HeldStates states, HeldTerm term, HeldAggregate aggregate) {
   }
 
   /** Finds the point that ends the effect of a change. */
-  private record NextPoint(HeldLineage of, SelectedSeries.Found series) implements PointLookup {
+  private record NextPoint(HeldLineage of, SelectedSeries.Found series) implements Reach.Rows {
     @Override
     public Optional<Row> findRow(TimeRange times, boolean latest) throws StatusException {
       Optional<Row> point = LatestPoints.nearest(of.states.regions(), series, times, latest);
@@ -57,16 +62,10 @@ record HeldLineage(HeldStates states, HeldTerm term, HeldAggregate aggregate) {
         return point;
       }
       // The step to the next known value changes too.
-      OptionalLong known =
-          of.term
-              .scan()
-              .firstKnown(of.term.value(), new TimeRange(point.get().time(), times.last()));
-      return Optional.of(new Row(known.orElse(point.get().time()) + 1, point.get().value()));
-    }
-
-    @Override
-    public PointLookup finite() {
-      return this;
+      Optional<Row> known =
+          HeldLookup.of(of.term.scan(), of.term.value())
+              .findRow(new TimeRange(point.get().time(), times.last()), /* latest= */ false, CounterReadings::isReading);
+      return Optional.of(new Row(known.orElse(point.get()).time() + 1, point.get().value()));
     }
   }
 }

@@ -29,9 +29,6 @@ import org.apache.tsfile.read.common.block.TsBlock;
  * compiled, it can be opened for any number of ranges.
  */
 final class HeldScan {
-  /** Each step of a backward search reads this many times as much as the previous one. */
-  private static final int SEARCH_GROWTH = 16;
-
   private final Scans scans;
   private final HeldStates states;
   private final ScanPlan plan;
@@ -107,7 +104,7 @@ final class HeldScan {
 
   /** Returns the intervals of a range, which may be empty. */
   RowBlocks open(TimeRange times) throws StatusException {
-    return open(times, states.before(times.first(), inputs), time -> Long.MAX_VALUE);
+    return open(times, statesBefore(times.first()), time -> Long.MAX_VALUE);
   }
 
   /** The same from given states, and with further borders. See {@link HeldRows.Range}. */
@@ -148,66 +145,13 @@ final class HeldScan {
     return left > 0 ? times : new TimeRange(first, times.last());
   }
 
-  /**
-   * Returns the last finite value that an expression had before a time, or NaN.
-   *
-   * @param before the states at that time, which do not change
-   */
-  double lastKnown(ColumnExpression value, long time, List<HeldValue> before)
-      throws StatusException {
-    if (time == Long.MIN_VALUE) {
-      return Double.NaN;
-    }
-    var instant = new TimeRange(time - 1, time - 1);
-    double last =
-        lastNumber(value, intervals(NoRows.INSTANCE, instant, before, any -> Long.MAX_VALUE));
-    OptionalLong point = latestPoint(before);
-    long end = time;
-    for (long span = 0; Double.isNaN(last) && point.isPresent(); ) {
-      long start =
-          point.getAsLong() < Long.MIN_VALUE + span ? Long.MIN_VALUE : point.getAsLong() - span;
-      List<HeldValue> earlier = states.before(start, inputs);
-      point = latestPoint(earlier);
-      last = lastNumber(value, open(new TimeRange(start, end - 1), earlier, any -> Long.MAX_VALUE));
-      end = start;
-      span = (Math.min(span, Long.MAX_VALUE / SEARCH_GROWTH - 1) + 1) * SEARCH_GROWTH;
-    }
-    return last;
+  /** Returns the states of the inputs just before a time. */
+  List<HeldValue> statesBefore(long time) throws StatusException {
+    return states.before(time, inputs);
   }
 
-  private static OptionalLong latestPoint(List<HeldValue> states) {
-    return states.stream().flatMapToLong(state -> state.time().stream()).max();
-  }
-
-  private static double lastNumber(ColumnExpression value, RowBlocks rows) throws StatusException {
-    double last = Double.NaN;
-    try (rows) {
-      for (TsBlock block = rows.next(); block != null; block = rows.next()) {
-        Column values = value.evaluate(block);
-        for (int row = 0; row < block.getPositionCount(); row++) {
-          last = isFinite(values, row) ? Order.number(values, row) : last;
-        }
-      }
-    }
-    return last;
-  }
-
-  /** Returns the first time of a range at which an expression has a finite value. */
-  OptionalLong firstKnown(ColumnExpression value, TimeRange times) throws StatusException {
-    try (RowBlocks rows = open(times)) {
-      for (TsBlock block = rows.next(); block != null; block = rows.next()) {
-        Column values = value.evaluate(block);
-        for (int row = 0; row < block.getPositionCount(); row++) {
-          if (isFinite(values, row)) {
-            return OptionalLong.of(block.getTimeByIndex(row));
-          }
-        }
-      }
-    }
-    return OptionalLong.empty();
-  }
-
-  private static boolean isFinite(Column values, int row) {
-    return !values.isNull(row) && Double.isFinite(Order.number(values, row));
+  /** Returns the interval of one timestamp, given the states after it. They do not change. */
+  RowBlocks instant(long time, List<HeldValue> after) {
+    return intervals(NoRows.INSTANCE, new TimeRange(time, time), after, any -> Long.MAX_VALUE);
   }
 }

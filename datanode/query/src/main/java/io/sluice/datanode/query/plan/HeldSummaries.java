@@ -7,7 +7,7 @@ import io.sluice.common.time.TimeSet;
 import io.sluice.datanode.query.aggregate.IntervalColumn;
 import io.sluice.datanode.query.expression.InputColumn;
 import io.sluice.datanode.query.expression.Order;
-import io.sluice.datanode.query.held.Counter;
+import io.sluice.datanode.query.held.HeldCounter;
 import io.sluice.datanode.query.held.HeldValue;
 import io.sluice.datanode.query.held.SummarizedIntervals;
 import io.sluice.datanode.query.operator.Groups;
@@ -46,10 +46,10 @@ final class HeldSummaries {
     final HeldTerm term;
     final HeldStates.Input input;
     final HeldValue state;
-    final Counter counter;
+    final HeldCounter counter;
     final WindowBatch.Source source;
 
-    Series(HeldTerm term, HeldValue state, Counter counter) {
+    Series(HeldTerm term, HeldValue state, HeldCounter counter) {
       this.term = term;
       this.input = term.scan().inputs().get(0);
       this.state = state;
@@ -60,6 +60,10 @@ final class HeldSummaries {
               .mapToObj(i -> new InputColumn(i, columns.get(i).type(term.value().type())))
               .toList();
       this.source = batch.source(new Groups(term.aggregated(places)), term.targets());
+    }
+
+    StepRule rule() {
+      return term.stepRule(scans.heldStates().ticksMax(input));
     }
 
     List<Statistic> statistics() {
@@ -107,7 +111,7 @@ final class HeldSummaries {
    * Adds a term that {@linkplain HeldTerm#isSummarized is summarized}, with its state before the
    * range.
    */
-  void add(HeldTerm term, HeldValue state, Counter counter) {
+  void add(HeldTerm term, HeldValue state, HeldCounter counter) {
     all.add(new Series(term, state, counter));
   }
 
@@ -119,7 +123,7 @@ final class HeldSummaries {
           List.of(
               Math.min(times.last(), one.state.horizon()),
               one.statistics(),
-              scans.heldStates().ticksMax(one.input));
+              one.rule());
       groups.computeIfAbsent(key, first -> new ArrayList<>()).add(one);
     }
     for (List<Series> group : groups.values()) {
@@ -144,7 +148,7 @@ final class HeldSummaries {
       plan.place(one.input.series());
       gaps.add(one.input.gaps(), one.state);
     }
-    var rule = new StepRule((double) scans.heldStates().ticksMax(group.get(0).input), 0, 0);
+    StepRule rule = group.get(0).rule();
     try (RowBlocks rows =
         scans
             .profile()

@@ -1,4 +1,6 @@
 package io.sluice.datanode.query.plan;
+import org.apache.tsfile.enums.TSDataType;
+import io.sluice.storage.read.series.Statistic;
 
 import io.sluice.common.feature.Feature;
 import io.sluice.common.status.StatusException;
@@ -45,9 +47,10 @@ final class Scans {
     return wanted.profile();
   }
 
-  /** Returns whether every node computes the statistics that the indexes of TsFiles lack. */
-  boolean hasAllStatistics() {
-    return regions.features().supports(Feature.STEP_STATISTICS);
+  /** Returns whether every node computes a statistic for series of a type. */
+  boolean isAvailable(Statistic statistic, TSDataType type) {
+    return statistic.isIndexed(type)
+        || regions.features().supports(Statistic.RUN.contains(statistic) ? Feature.COUNTER_RUNS : Feature.STEP_STATISTICS);
   }
 
   /** Only for a query with HOLD. */
