@@ -1,6 +1,4 @@
 package io.sluice.it.node;
-import io.sluice.common.value.CounterModel;
-import java.util.Arrays;
 
 import static io.sluice.it.node.ReleasedData.eventually;
 import static io.sluice.it.node.Version060Points.ORIGIN;
@@ -12,6 +10,7 @@ import static org.assertj.core.api.Assertions.within;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.net.FreePorts;
+import io.sluice.common.value.CounterModel;
 import io.sluice.it.Build;
 import io.sluice.it.Sql;
 import io.sluice.it.TestClusters;
@@ -26,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
@@ -214,9 +214,10 @@ class Version060DataIT {
     DoubleSummaryStatistics values =
         window.values().stream().mapToDouble(value -> value).summaryStatistics();
     double[] steps =
-        CounterModel.DEFAULT
-            .ofSeries(points.values().stream().map(CounterModel::exact).toList(), /* defersDips= */ true);
-    double increase = Arrays.stream(steps, points.headMap(start).size(), points.headMap(end).size()).sum();
+        CounterModel.DEFAULT.ofSeries(
+            points.values().stream().map(CounterModel::exact).toList(), /* defersDips= */ true);
+    double increase =
+        Arrays.stream(steps, points.headMap(start).size(), points.headMap(end).size()).sum();
     double integral = 0;
     for (Map.Entry<Long, Double> point : points.entrySet()) {
       long next = Objects.requireNonNullElse(points.higherKey(point.getKey()), end);

@@ -20,7 +20,8 @@ public abstract class BucketCoder {
           Bucket.Detail.SUM,
           Bucket.Detail.STEPS);
 
-  private static final Bucket.Steps NO_STEPS = new Bucket.Steps(0, 0, 0, new Bucket.Counter(0, 0, 0));
+  private static final Bucket.Steps NO_STEPS =
+      new Bucket.Steps(0, 0, 0, new Bucket.Counter(0, 0, 0));
   private static final Bucket BLANK = Bucket.ofTimes(new TimeRange(0, 0), 0);
 
   /**
@@ -157,7 +158,8 @@ public abstract class BucketCoder {
     if (!outdated) {
       resumed = toValue(integer(firstCode, toCode(actual.counter().resumed(), scale)), scale);
       previous = toValue(integer(lastCode, toCode(actual.counter().previous(), scale)), scale);
-      if (fallKind != SEVERAL_FALLS || 2 * Bucket.number(type, least) > Bucket.number(type, greatest)) {
+      if (fallKind != SEVERAL_FALLS
+          || 2 * Bucket.number(type, least) > Bucket.number(type, greatest)) {
         evenIncrease = Math.max(end, Bucket.number(type, previous)) - Bucket.number(type, resumed);
       }
     }
@@ -198,7 +200,13 @@ public abstract class BucketCoder {
     for (int i = 0; type == TSDataType.DOUBLE && i <= FLOAT_SCALE; i++) {
       int scale = i == 0 ? scale() : i;
       if (scale > 0
-          && LongStream.of(bucket.first(), bucket.last(), bucket.least(), bucket.greatest(), counter.resumed(), counter.previous())
+          && LongStream.of(
+                  bucket.first(),
+                  bucket.last(),
+                  bucket.least(),
+                  bucket.greatest(),
+                  counter.resumed(),
+                  counter.previous())
               .allMatch(value -> toValue(toCode(value, scale), scale) == value)) {
         return scale;
       }

@@ -1,5 +1,4 @@
 package io.sluice.storage.upkeep;
-import java.util.stream.Stream;
 
 import io.sluice.common.sync.Route;
 import io.sluice.storage.region.SealedFile;
@@ -17,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Decides the next change to the rollups of a region. It performs no I/O. */
 final class RollupPlan {
@@ -122,7 +122,8 @@ final class RollupPlan {
         .or(
             () ->
                 inputs.keySet().stream()
-                    .filter(one -> !one.isOutdated() && 2 * inputs.get(one).size() < one.inputCount())
+                    .filter(
+                        one -> !one.isOutdated() && 2 * inputs.get(one).size() < one.inputCount())
                     .findFirst())
         .map(one -> new Merge(List.of(one), inputs.get(one)))
         .or(
@@ -181,6 +182,8 @@ final class RollupPlan {
 
   /** Returns the size of the files that are still to get a rollup. */
   long waitingBytes() {
-    return Stream.concat(waiting.values().stream(), outdated().map(inputs::get)).mapToLong(RollupPlan::bytesOf).sum();
+    return Stream.concat(waiting.values().stream(), outdated().map(inputs::get))
+        .mapToLong(RollupPlan::bytesOf)
+        .sum();
   }
 }

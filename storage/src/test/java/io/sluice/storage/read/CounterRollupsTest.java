@@ -1,17 +1,17 @@
 package io.sluice.storage.read;
-import io.sluice.common.value.CounterModel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.value.CounterModel;
 import io.sluice.storage.read.AgingRegion.Series;
 import io.sluice.storage.read.series.Panes;
 import io.sluice.storage.read.series.Statistic;
 import io.sluice.storage.read.series.StepRule;
 import io.sluice.storage.region.SealedFile;
-import io.sluice.storage.tsfile.write.SealOptions;
 import io.sluice.storage.rollup.Bucket;
 import io.sluice.storage.rollup.BucketCoder;
+import io.sluice.storage.tsfile.write.SealOptions;
 import io.sluice.storage.upkeep.NewRollup;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -35,11 +35,18 @@ class CounterRollupsTest {
   @TempDir Path directory;
 
   @ParameterizedTest
-  @CsvSource({"INT32, 0, 10", "INT64, 36028797018963968, 40", "DOUBLE, 0, 40", "FLOAT, 0, 10", "BOOLEAN, 0, 10"})
+  @CsvSource({
+    "INT32, 0, 10",
+    "INT64, 36028797018963968, 40",
+    "DOUBLE, 0, 40",
+    "FLOAT, 0, 10",
+    "BOOLEAN, 0, 10"
+  })
   void rollupsEqualThePoints(TSDataType type, long offset, long width) throws Exception {
     var series = new Series("meter", "total", type);
     NavigableMap<Long, Object> points = new TreeMap<>();
-    for (long reading : CounterModel.randomReadings(new Random(type.ordinal()), FILES * FILE_POINTS)) {
+    for (long reading :
+        CounterModel.randomReadings(new Random(type.ordinal()), FILES * FILE_POINTS)) {
       points.put(
           (long) points.size(),
           switch (type) {
@@ -53,7 +60,10 @@ class CounterRollupsTest {
     try (var region = new AgingRegion(directory, List.of(width), SealOptions.DEFAULT)) {
       var rollup = new NewRollup(region.rollups.widths(), 100);
       for (long file = 0; file < FILES; file++) {
-        region.seal(file + 1, Map.of(series, points.subMap(file * FILE_POINTS, true, (file + 1) * FILE_POINTS, false)));
+        region.seal(
+            file + 1,
+            Map.of(
+                series, points.subMap(file * FILE_POINTS, true, (file + 1) * FILE_POINTS, false)));
       }
       for (SealedFile file : region.view.files) {
         rollup.add(file);
@@ -79,7 +89,8 @@ class CounterRollupsTest {
       Map<Long, List<Object>> expected = new TreeMap<>();
       for (long start = 0; start < points.size(); start += length) {
         NavigableMap<Long, Object> pane = points.subMap(start, true, start + length, false);
-        expected.put(start, Statistic.RUN.stream().map(one -> StatisticsModel.of(one, pane, rule)).toList());
+        expected.put(
+            start, Statistic.RUN.stream().map(one -> StatisticsModel.of(one, pane, rule)).toList());
       }
       assertThat(region.summarize(series, TimeRange.ALL, new Panes(0, length), Statistic.RUN, rule))
           .as("%s in panes of %d", rule, length)

@@ -53,7 +53,8 @@ class ExtremeRollupsTest {
     LongStream.concat(
             LongStream.of(Long.MIN_VALUE, Long.MAX_VALUE), random.longs(500, -1_000, 1_000))
         .forEach(time -> points.put(time, values.get(random.nextInt(values.size()))));
-    List<Statistic> statistics = Stream.of(Statistic.values()).filter(one -> one != Statistic.INCREASE).toList();
+    List<Statistic> statistics =
+        Stream.of(Statistic.values()).filter(one -> one != Statistic.INCREASE).toList();
     var panes = new Panes(0, 10);
     try (var region = new AgingRegion(directory, List.of(10L), SealOptions.DEFAULT)) {
       region.seal(1, Map.of(series, points));

@@ -1,5 +1,4 @@
 package io.sluice.storage.read;
-import java.util.ArrayList;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -22,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +42,8 @@ import org.junit.jupiter.api.io.TempDir;
  * rollups.
  */
 class LongHistoryTest {
-  private static final List<Statistic> ALL = Stream.of(Statistic.values()).filter(one -> one != Statistic.INCREASE).toList();
+  private static final List<Statistic> ALL =
+      Stream.of(Statistic.values()).filter(one -> one != Statistic.INCREASE).toList();
   private static final int FILES = 64;
   private static final long FILE_TICKS = 2_000;
   private static final Series SETPOINT = new Series("oven", "setpoint", TSDataType.TEXT);

@@ -1,11 +1,11 @@
 package io.sluice.storage.read;
-import io.sluice.common.value.CounterModel;
-import java.util.Arrays;
-import java.util.List;
 
+import io.sluice.common.value.CounterModel;
 import io.sluice.storage.read.series.Statistic;
 import io.sluice.storage.read.series.StepRule;
+import java.util.Arrays;
 import java.util.Comparator;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -47,7 +47,11 @@ public final class StatisticsModel {
               .sum();
       case INCREASE ->
           IntStream.range(1, finite.length)
-              .mapToDouble(i -> new CounterModel(rule.wrapsAt(), rule.tolerance()).step(CounterModel.exact(finite[i - 1]), CounterModel.exact(finite[i])).doubleValue())
+              .mapToDouble(
+                  i ->
+                      new CounterModel(rule.wrapsAt(), rule.tolerance())
+                          .step(CounterModel.exact(finite[i - 1]), CounterModel.exact(finite[i]))
+                          .doubleValue())
               .sum();
       case FIRST_FINITE -> finite.length == 0 ? Double.NaN : finite[0];
       case LAST_FINITE -> finite.length == 0 ? Double.NaN : finite[finite.length - 1];
@@ -69,7 +73,8 @@ public final class StatisticsModel {
     List<Object> rest =
         values.subList(values.size() > 1 && number(values.getFirst()) <= 0 ? 1 : 0, values.size());
     double[] steps =
-        new CounterModel(rule.wrapsAt(), rule.tolerance()).ofGroup(rest.stream().map(CounterModel::exact).toList(), /* defersDips= */ true);
+        new CounterModel(rule.wrapsAt(), rule.tolerance())
+            .ofGroup(rest.stream().map(CounterModel::exact).toList(), /* defersDips= */ true);
     return List.of(
         values.getFirst(),
         rest.getFirst(),

@@ -18,31 +18,43 @@ class CounterSummariesTest {
     try (var db = new Summaries(folder)) {
       String from = " FROM root.r.meter " + clause;
       Summaries.Query query =
-          db.create("", "SELECT counter_increase(kwh) INTO root.s.d(kwh)" + from + " GROUP BY (10s)");
+          db.create(
+              "", "SELECT counter_increase(kwh) INTO root.s.d(kwh)" + from + " GROUP BY (10s)");
       db.run("INSERT INTO root.r.meter(time, running) VALUES (@0, true)");
       // The initial zero turns out to be false. So does the next one, when a late row precedes it.
       int now = 200;
       for (String row :
-          List.of("(@1, 0.0)", "(@21, 52000.0)", "(@41, 52003.0)", "(@55, 1.0), (@71, 0.0), (@91, 0.0), (@111, 52007.0)", "(@55, 52003.0)")) {
+          List.of(
+              "(@1, 0.0)",
+              "(@21, 52000.0)",
+              "(@41, 52003.0)",
+              "(@55, 1.0), (@71, 0.0), (@91, 0.0), (@111, 52007.0)",
+              "(@55, 52003.0)")) {
         db.run("INSERT INTO root.r.meter(time, kwh) VALUES " + row);
         now += 10;
         query.runAt(now);
       }
-      assertThat(db.rows("SELECT kwh FROM root.s.d WHERE kwh != 0")).containsExactly("40=3.0", "110=4.0");
+      assertThat(db.rows("SELECT kwh FROM root.s.d WHERE kwh != 0"))
+          .containsExactly("40=3.0", "110=4.0");
 
       var random = new Random(1);
       for (int left = 20; left > 0; left--) {
         int second = 2 + random.nextInt(now);
         db.run(
             random.nextInt(5) == 0
-                ? "INSERT INTO root.r.meter(time, running) VALUES (@%d, false), (@%d, true)".formatted(second, second + 25)
-                : "INSERT INTO root.r.meter(time, kwh) VALUES (@%d, %d.0)".formatted(second, random.nextInt(3) == 0 ? 0 : 52_000 + random.nextInt(4)));
+                ? "INSERT INTO root.r.meter(time, running) VALUES (@%d, false), (@%d, true)"
+                    .formatted(second, second + 25)
+                : "INSERT INTO root.r.meter(time, kwh) VALUES (@%d, %d.0)"
+                    .formatted(second, random.nextInt(3) == 0 ? 0 : 52_000 + random.nextInt(4)));
         now += 10;
         query.runAt(now);
         assertThat(db.rows("SELECT kwh FROM root.s.d"))
             .as("at second %d", now)
             .isEqualTo(
-                db.rows("SELECT counter_increase(kwh)%s GROUP BY ([@0, @%d), 10s)".formatted(from, now))
+                db
+                    .rows(
+                        "SELECT counter_increase(kwh)%s GROUP BY ([@0, @%d), 10s)"
+                            .formatted(from, now))
                     .stream()
                     .filter(row -> !row.endsWith("="))
                     .toList());

@@ -1,10 +1,10 @@
 package io.sluice.datanode.query;
-import io.sluice.common.value.CounterModel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.value.CounterModel;
 import io.sluice.storage.read.series.StepRule;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -18,7 +18,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every way to compute {@code counter_increase} gives the same results. Readings are 10 ms apart. */
+/**
+ * Every way to compute {@code counter_increase} gives the same results. Readings are 10 ms apart.
+ */
 class CounterIncreaseTest {
   private static final List<String> CLAUSES = List.of("", "raw", "hold");
 
@@ -63,7 +65,9 @@ class CounterIncreaseTest {
         separate.addAll(results("%s time >= %d and time < %d", select, 10 * first, 10 * end));
       }
       assertThat(separate).as("%s in ranges of %d", select, length).isEqualTo(expected);
-      assertThat(results("%s time >= 0 group by ([0, %d), %dms)", select, 10 * steps.length, 10 * length))
+      assertThat(
+              results(
+                  "%s time >= 0 group by ([0, %d), %dms)", select, 10 * steps.length, 10 * length))
           .as("%s in windows of %d", select, length)
           .isEqualTo(expected);
     }
@@ -110,8 +114,13 @@ class CounterIncreaseTest {
       cluster.databases.features = features;
       for (String clause : CLAUSES) {
         check(
-            "select counter_increase(v%s) from root.a.d %s where".formatted(attributes == null ? "" : attributes, clause),
-            numbers(steps), 1, 2, 3, 100);
+            "select counter_increase(v%s) from root.a.d %s where"
+                .formatted(attributes == null ? "" : attributes, clause),
+            numbers(steps),
+            1,
+            2,
+            3,
+            100);
       }
     }
   }
@@ -133,7 +142,12 @@ class CounterIncreaseTest {
     insert("v", "DOUBLE", words(readings));
     insert(condition.startsWith("ok") ? "ok" : "v@quality", "INT32", words(flags));
     for (String clause : CLAUSES) {
-      check("select counter_increase(v) from root.a.d %s where %s and".formatted(clause, condition), numbers(steps), 1, 2, 100);
+      check(
+          "select counter_increase(v) from root.a.d %s where %s and".formatted(clause, condition),
+          numbers(steps),
+          1,
+          2,
+          100);
     }
   }
 
@@ -142,8 +156,17 @@ class CounterIncreaseTest {
     insert("v", "DOUBLE", words("500 502 550 600 603 604 10 0 12 13"));
     insert("night", "BOOLEAN", words("true true false false true true false false true true"));
 
-    check("select counter_increase(v) from root.a.d hold where night and", numbers("0 2 0 0 3 1 0 0 2 1"), 1, 3, 100);
-    check("select counter_increase(night) from root.a.d hold where night and", numbers("0 0 0 0 1 0 0 0 1 0"), 1, 100);
+    check(
+        "select counter_increase(v) from root.a.d hold where night and",
+        numbers("0 2 0 0 3 1 0 0 2 1"),
+        1,
+        3,
+        100);
+    check(
+        "select counter_increase(night) from root.a.d hold where night and",
+        numbers("0 0 0 0 1 0 0 0 1 0"),
+        1,
+        100);
   }
 
   @Test
@@ -153,14 +176,20 @@ class CounterIncreaseTest {
     cluster.execute("insert into root.a.d(time, v) values (50, 0), (60, 52007)");
 
     for (String clause : CLAUSES) {
-      check("select counter_increase(v) from root.a.d " + clause + " where", numbers("0 3 0 0 0 0 4"), 1, 2, 100);
+      check(
+          "select counter_increase(v) from root.a.d " + clause + " where",
+          numbers("0 3 0 0 0 0 4"),
+          1,
+          2,
+          100);
     }
   }
 
   @Test
   void anIdleCounterIsNotSearchedForItsPreviousValue() throws StatusException {
     insert("v", "DOUBLE", words("500 501 501 501 501 502"));
-    String select = "explain analyze select counter_increase(v) from root.a.d hold where time >= 30 and time < ";
+    String select =
+        "explain analyze select counter_increase(v) from root.a.d hold where time >= 30 and time < ";
 
     assertThat(cluster.ask(select + 50)).contains("Scanstatistics").doesNotContain("Scanpoints");
     assertThat(cluster.ask(select + 60)).contains("Scanpoints");
@@ -185,8 +214,11 @@ class CounterIncreaseTest {
     insert("v", whole ? "INT64" : "DOUBLE", readings);
     var rule = new StepRule(0, seed % 3 == 0 ? 1_024 : 0, seed % 5 == 4 ? 2 : StepRule.RELATIVE);
     String call =
-        "counter_increase(v, 'wrapsAt'='%s'%s)".formatted(rule.wrapsAt(), rule.tolerance() < 0 ? "" : ", 'tolerance'='2'");
-    double[] steps = new CounterModel(rule.wrapsAt(), rule.tolerance()).ofSeries(readings, /* defersDips= */ true);
+        "counter_increase(v, 'wrapsAt'='%s'%s)"
+            .formatted(rule.wrapsAt(), rule.tolerance() < 0 ? "" : ", 'tolerance'='2'");
+    double[] steps =
+        new CounterModel(rule.wrapsAt(), rule.tolerance())
+            .ofSeries(readings, /* defersDips= */ true);
 
     for (ClusterFeatures features : FEATURES) {
       cluster.databases.features = features;
@@ -194,14 +226,19 @@ class CounterIncreaseTest {
         String select = "select %s from root.a.d %s".formatted(call, clause);
         check(select + " where", steps, 2, 7, 1_000);
         for (int length : new int[] {2, 9}) {
-          assertThat(results("%s where time >= 30 group by ([0, 1500), %dms, 50ms)", select, 10 * length))
+          assertThat(
+                  results(
+                      "%s where time >= 30 group by ([0, 1500), %dms, 50ms)", select, 10 * length))
               .as("sliding windows of %s", select)
               .isEqualTo(
                   LongStream.range(0, 30)
                       .mapToObj(
                           i -> {
                             int end = (int) Math.min(150, 5 * i + length);
-                            return Arrays.stream(steps, Math.min(end, (int) Math.max(3, 5 * i)), end).sum() + 0.0;
+                            return Arrays.stream(
+                                        steps, Math.min(end, (int) Math.max(3, 5 * i)), end)
+                                    .sum()
+                                + 0.0;
                           })
                       .toList());
         }

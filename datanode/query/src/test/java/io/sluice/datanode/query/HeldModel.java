@@ -1,9 +1,9 @@
 package io.sluice.datanode.query;
-import io.sluice.common.value.CounterModel;
-import java.math.BigDecimal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.value.CounterModel;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -291,21 +291,26 @@ public final class HeldModel {
                   .toList();
           boolean selectsTime = !argument.series().containsAll(condition.series());
           var model = CounterModel.DEFAULT;
-          List<BigDecimal> readings = accepted.stream().map(time -> CounterModel.exact(values[time])).toList();
+          List<BigDecimal> readings =
+              accepted.stream().map(time -> CounterModel.exact(values[time])).toList();
           double[] ofReadings = model.ofSeries(readings, !selectsTime);
           double[] steps = new double[values.length];
           for (int i = 1; i < accepted.size(); i++) {
             int time = accepted.get(i);
             int rejected = time - 1;
-            while (rejected > accepted.get(i - 1) && (values[rejected] == null || number(values[rejected]) <= 0)) {
+            while (rejected > accepted.get(i - 1)
+                && (values[rejected] == null || number(values[rejected]) <= 0)) {
               rejected--;
             }
             double value = number(values[time]);
             boolean closer =
-                Math.abs(value - number(values[rejected])) < Math.abs(value - readings.get(i - 1).doubleValue());
+                Math.abs(value - number(values[rejected]))
+                    < Math.abs(value - readings.get(i - 1).doubleValue());
             steps[time] =
                 selectsTime && closer
-                    ? model.step(CounterModel.exact(values[rejected]), readings.get(i)).doubleValue()
+                    ? model
+                        .step(CounterModel.exact(values[rejected]), readings.get(i))
+                        .doubleValue()
                     : ofReadings[i];
           }
           return steps;

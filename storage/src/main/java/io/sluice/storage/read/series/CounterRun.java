@@ -76,7 +76,8 @@ public record CounterRun(long first, long resumed, double increase, long previou
 
     /** Returns the run so far. If there is no reading, all its components are 0. */
     public CounterRun build() {
-      return new CounterRun(canonical(first), canonical(resumed), increase, canonical(previous), canonical(last));
+      return new CounterRun(
+          canonical(first), canonical(resumed), increase, canonical(previous), canonical(last));
     }
 
     /** Turns -0.0 into 0.0, so that a run does not depend on how its readings were divided. */

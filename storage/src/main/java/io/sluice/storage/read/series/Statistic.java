@@ -83,7 +83,8 @@ public enum Statistic {
   public TSDataType type(TSDataType series) {
     return switch (this) {
       case COUNT, FIRST_MS, LAST_MS -> TSDataType.INT64;
-      case SUM, AREA, COVERED, INCREASE, FIRST_FINITE, LAST_FINITE, RUN_INCREASE -> TSDataType.DOUBLE;
+      case SUM, AREA, COVERED, INCREASE, FIRST_FINITE, LAST_FINITE, RUN_INCREASE ->
+          TSDataType.DOUBLE;
       default -> series;
     };
   }

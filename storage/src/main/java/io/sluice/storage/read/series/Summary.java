@@ -38,7 +38,14 @@ final class Summary {
    *
    * @param counter null if no statistic is that of a counter
    */
-  record Needs(Bucket.Detail detail, boolean sum, boolean least, boolean greatest, boolean directSteps, double holdMax, CounterRule counter) {
+  record Needs(
+      Bucket.Detail detail,
+      boolean sum,
+      boolean least,
+      boolean greatest,
+      boolean directSteps,
+      double holdMax,
+      CounterRule counter) {
     static Needs of(TSDataType type, List<Statistic> statistics, StepRule rule) {
       return new Needs(
           statistics.stream()
@@ -74,7 +81,8 @@ final class Summary {
     this.type = type;
     this.needs = needs;
     this.detail = needs.detail();
-    this.steps = detail == Bucket.Detail.STEPS ? new StepSums(needs.holdMax(), needs.counter()) : null;
+    this.steps =
+        detail == Bucket.Detail.STEPS ? new StepSums(needs.holdMax(), needs.counter()) : null;
   }
 
   /**

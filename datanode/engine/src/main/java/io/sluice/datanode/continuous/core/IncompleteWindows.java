@@ -40,7 +40,8 @@ final class IncompleteWindows {
     boolean combined = lineage.combinesSeries();
     for (Lineage.Term term : lineage.terms()) {
       // The last point of @online expires long before the values that follow it.
-      List<Reach> reaches = term.recordsGaps() ? List.of() : term.reaches().stream().map(Reach::required).toList();
+      List<Reach> reaches =
+          term.recordsGaps() ? List.of() : term.reaches().stream().map(Reach::required).toList();
       for (SeriesKey series : term.series()) {
         for (Loss loss : facts.losses(series)) {
           if (loss instanceof Loss.Reset reset) {

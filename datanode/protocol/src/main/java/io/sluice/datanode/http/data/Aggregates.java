@@ -19,7 +19,8 @@ import org.apache.tsfile.enums.TSDataType;
  * @param attributes those of {@code time_weighted_avg}
  * @param counter the attributes of {@code counter_increase}
  */
-record Aggregates(List<WindowFunction> functions, List<Attribute> attributes, List<Attribute> counter) {
+record Aggregates(
+    List<WindowFunction> functions, List<Attribute> attributes, List<Attribute> counter) {
   /** Reads {@code functions} and the parameters of the functions. */
   static Aggregates parse(LinkParameters parameters, LinkTimes times, Holding holding)
       throws HttpException {

@@ -72,7 +72,12 @@ class WindowTableTest extends LinkFixture {
     insert("a", "DOUBLE", first, second, third);
 
     for (String hold : List.of("", "&hold=true", "&hold=false")) {
-      assertThat(rows("windows.csv?series=root.**&functions=counter_increase" + parameters + hold + MORNING))
+      assertThat(
+              rows(
+                  "windows.csv?series=root.**&functions=counter_increase"
+                      + parameters
+                      + hold
+                      + MORNING))
           .first(InstanceOfAssertFactories.STRING)
           .endsWith("," + increase);
     }

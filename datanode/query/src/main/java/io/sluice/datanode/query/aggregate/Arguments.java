@@ -28,7 +28,8 @@ public final class Arguments {
     }
   }
 
-  static void requireNumberOrBoolean(TSDataType type, Attributes attributes) throws StatusException {
+  static void requireNumberOrBoolean(TSDataType type, Attributes attributes)
+      throws StatusException {
     if (type != TSDataType.BOOLEAN) {
       requireNumber(type, attributes);
     }

@@ -165,7 +165,8 @@ final class CounterIncrease implements Accumulator {
     if (own.isEmpty()) {
       return increase;
     }
-    var none = new CounterReadings(series.readings.rule(), (times, latest, any) -> Optional.empty());
+    var none =
+        new CounterReadings(series.readings.rule(), (times, latest, any) -> Optional.empty());
     return increase + new RangeCounter(none, Long.MIN_VALUE).stepThrough(own.build());
   }
 

@@ -70,7 +70,8 @@ public record CounterReadings(CounterRule rule, PointLookup rows) implements Rea
   @Override
   public List<TimeRange> affectedBy(TimeRange changed) throws StatusException {
     List<Reading> affected = new ArrayList<>();
-    Optional<Reading> next = find(TimeRange.after(changed.last()), /* latest= */ false, any -> true);
+    Optional<Reading> next =
+        find(TimeRange.after(changed.last()), /* latest= */ false, any -> true);
     if (next.isPresent()) {
       affected.add(next.get());
       otherFrom(next.get().time(), next.get().value()).ifPresent(affected::add);
@@ -91,7 +92,8 @@ public record CounterReadings(CounterRule rule, PointLookup rows) implements Rea
     if (first.filter(one -> rule.isZero(one.value())).isEmpty()) {
       return Optional.empty();
     }
-    long latest = find(TimeRange.before(time), /* latest= */ true, any -> true).orElse(first.get()).value();
+    long latest =
+        find(TimeRange.before(time), /* latest= */ true, any -> true).orElse(first.get()).value();
     if (!rule.isTotal(latest) || otherFrom(time, latest).isEmpty()) {
       return Optional.empty();
     }

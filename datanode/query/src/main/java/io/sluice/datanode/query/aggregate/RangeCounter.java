@@ -77,7 +77,9 @@ public final class RangeCounter {
     return sum;
   }
 
-  /** Continues after the readings with which the range begins, or at its start if there are none. */
+  /**
+   * Continues after the readings with which the range begins, or at its start if there are none.
+   */
   void restartAfter(Optional<CounterRun> passed) {
     begun = passed.isPresent();
     if (begun) {

@@ -1,8 +1,9 @@
 package io.sluice.datanode.query.aggregate;
-import io.sluice.common.time.TimeRange;
+
 import io.sluice.common.status.StatusException;
-import java.util.Optional;
+import io.sluice.common.time.TimeRange;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * How the result of a window depends on rows outside of it.

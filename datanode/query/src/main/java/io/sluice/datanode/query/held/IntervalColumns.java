@@ -1,7 +1,7 @@
 package io.sluice.datanode.query.held;
-import io.sluice.datanode.query.aggregate.CounterReadings;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.datanode.query.aggregate.CounterReadings;
 import io.sluice.datanode.query.aggregate.IntervalColumn;
 import io.sluice.datanode.query.expression.ColumnExpression;
 import io.sluice.datanode.query.expression.Nulls;

@@ -1,21 +1,21 @@
 package io.sluice.datanode.query.held;
-import io.sluice.common.status.StatusException;
-import io.sluice.storage.read.series.CounterRun;
-import java.util.Optional;
-import io.sluice.datanode.query.aggregate.CounterReadings;
 
+import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.TimeSet;
+import io.sluice.datanode.query.aggregate.CounterReadings;
 import io.sluice.datanode.query.aggregate.IntervalColumn;
 import io.sluice.datanode.query.expression.Builders;
 import io.sluice.datanode.query.expression.NanAsNull;
 import io.sluice.datanode.query.expression.Order;
+import io.sluice.storage.read.series.CounterRun;
 import io.sluice.storage.read.series.Statistic;
 import io.sluice.storage.rollup.Bucket;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
@@ -120,8 +120,7 @@ public final class SummarizedIntervals {
             case POINTS -> List.of(Statistic.COUNT);
             case AREA -> List.of(Statistic.AREA, Statistic.COVERED);
             case TICKS, KNOWN -> List.of(Statistic.COVERED);
-            case INCREASE ->
-                Statistic.RUN;
+            case INCREASE -> Statistic.RUN;
             case VALUE, OTHER_VALUE, LAST, FIRST_TIME, LAST_TIME, LENGTH -> List.<Statistic>of();
           });
     }
@@ -146,7 +145,8 @@ public final class SummarizedIntervals {
   }
 
   /** Adds the time from the first point of a pane until just before its last one. */
-  private void addPoints(long first, long last, Summaries summaries, int pane) throws StatusException {
+  private void addPoints(long first, long last, Summaries summaries, int pane)
+      throws StatusException {
     rows.getTimeColumnBuilder().writeLong(first);
     for (int i = 0; i < columns.size(); i++) {
       ColumnBuilder column = rows.getColumnBuilder(i);
@@ -168,7 +168,8 @@ public final class SummarizedIntervals {
     rows.declarePosition();
   }
 
-  private void writeIncrease(Summaries summaries, int pane, ColumnBuilder column) throws StatusException {
+  private void writeIncrease(Summaries summaries, int pane, ColumnBuilder column)
+      throws StatusException {
     Optional<CounterRun> run = CounterReadings.runOf(summaries.run, pane);
     if (run.isEmpty()) {
       column.appendNull();
@@ -199,7 +200,8 @@ public final class SummarizedIntervals {
     }
   }
 
-  private void writeKnown(IntervalColumn wanted, long first, long last, ColumnBuilder column) throws StatusException {
+  private void writeKnown(IntervalColumn wanted, long first, long last, ColumnBuilder column)
+      throws StatusException {
     long ticks = Lengths.between(first, last);
     switch (wanted) {
       case VALUE, OTHER_VALUE, FIRST, LAST, LEAST, GREATEST ->

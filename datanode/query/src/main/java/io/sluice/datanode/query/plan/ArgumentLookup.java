@@ -14,8 +14,7 @@ import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.read.common.block.TsBlock;
 
 /** Finds a value of an aggregate's argument with a scan of its own, to which the WHERE applies. */
-record ArgumentLookup(Scans scans, Expression argument, Expression where)
-    implements PointLookup {
+record ArgumentLookup(Scans scans, Expression argument, Expression where) implements PointLookup {
   /**
    * Returns null if values depend on other rows, so that a separate scan would compute different
    * ones.
@@ -34,7 +33,8 @@ record ArgumentLookup(Scans scans, Expression argument, Expression where)
   }
 
   @Override
-  public Optional<Row> findRow(TimeRange times, boolean latest, Filter filter) throws StatusException {
+  public Optional<Row> findRow(TimeRange times, boolean latest, Filter filter)
+      throws StatusException {
     if (times.empty()) {
       return Optional.empty();
     }

@@ -1,16 +1,14 @@
 package io.sluice.datanode.query.plan;
-import io.sluice.datanode.query.aggregate.PointLookup.Row;
-import io.sluice.datanode.query.aggregate.CounterReadings;
 
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
+import io.sluice.datanode.query.aggregate.CounterReadings;
 import io.sluice.datanode.query.aggregate.HeldAggregate;
 import io.sluice.datanode.query.aggregate.IntervalColumn;
-import io.sluice.datanode.query.aggregate.PointLookup;
+import io.sluice.datanode.query.aggregate.PointLookup.Row;
 import io.sluice.datanode.query.aggregate.Reach;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -24,7 +22,8 @@ record HeldLineage(HeldStates states, HeldTerm term, HeldAggregate aggregate) {
 
   private Lineage.Term ofValue(HeldStates.Input input) {
     long ticksMax = isCounter() ? Long.MAX_VALUE : states.hold().ticksMax();
-    var reach = new Reach(Reach.Shape.STEP, new NextPoint(this, input.series()), ticksMax, further());
+    var reach =
+        new Reach(Reach.Shape.STEP, new NextPoint(this, input.series()), ticksMax, further());
     return new Lineage.Term(Set.of(input.series().key()), List.of(reach), Lineage.Role.HELD);
   }
 
@@ -64,7 +63,10 @@ record HeldLineage(HeldStates states, HeldTerm term, HeldAggregate aggregate) {
       // The step to the next known value changes too.
       Optional<Row> known =
           HeldLookup.of(of.term.scan(), of.term.value())
-              .findRow(new TimeRange(point.get().time(), times.last()), /* latest= */ false, CounterReadings::isReading);
+              .findRow(
+                  new TimeRange(point.get().time(), times.last()),
+                  /* latest= */ false,
+                  CounterReadings::isReading);
       return Optional.of(new Row(known.orElse(point.get()).time() + 1, point.get().value()));
     }
   }

@@ -58,10 +58,15 @@ record HeldLookup(HeldScan scan, ColumnExpression value, Optional<Known> known)
     OptionalLong point = end.map(Known::point).orElse(OptionalLong.of(times.last()));
     TimeRange left = times;
     for (long span = 1; row.isEmpty() && point.isPresent() && !left.empty(); ) {
-      long start = Math.max(left.first(), Math.max(Long.MIN_VALUE + span, point.getAsLong()) - span);
+      long start =
+          Math.max(left.first(), Math.max(Long.MIN_VALUE + span, point.getAsLong()) - span);
       List<HeldValue> earlier = scan.statesBefore(start);
       point = latestPoint(earlier);
-      row = findIn(scan.open(new TimeRange(start, left.last()), earlier, any -> Long.MAX_VALUE), true, filter);
+      row =
+          findIn(
+              scan.open(new TimeRange(start, left.last()), earlier, any -> Long.MAX_VALUE),
+              true,
+              filter);
       left = left.intersect(TimeRange.before(start));
       span = Math.min(span, Long.MAX_VALUE / SEARCH_GROWTH) * SEARCH_GROWTH;
     }

@@ -5,7 +5,6 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.expression.ColumnExpression;
 import io.sluice.datanode.query.expression.Constant;
 import io.sluice.datanode.query.expression.NanAsNull;
-import io.sluice.datanode.query.expression.Order;
 import io.sluice.datanode.query.expression.SharedColumn;
 import io.sluice.datanode.query.held.HeldRows;
 import io.sluice.datanode.query.held.HeldValue;
@@ -19,9 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.function.LongUnaryOperator;
-import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.read.common.block.TsBlock;
 
 /**

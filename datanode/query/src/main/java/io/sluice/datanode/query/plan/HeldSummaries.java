@@ -120,10 +120,7 @@ final class HeldSummaries {
     Map<List<Object>, List<Series>> groups = new LinkedHashMap<>();
     for (Series one : all) {
       List<Object> key =
-          List.of(
-              Math.min(times.last(), one.state.horizon()),
-              one.statistics(),
-              one.rule());
+          List.of(Math.min(times.last(), one.state.horizon()), one.statistics(), one.rule());
       groups.computeIfAbsent(key, first -> new ArrayList<>()).add(one);
     }
     for (List<Series> group : groups.values()) {

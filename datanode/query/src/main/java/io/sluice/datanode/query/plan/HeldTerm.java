@@ -1,13 +1,8 @@
 package io.sluice.datanode.query.plan;
-import org.apache.tsfile.enums.TSDataType;
-import java.util.Objects;
-import java.util.HashSet;
-import io.sluice.common.value.Quality;
-import io.sluice.storage.point.SeriesKey;
-import io.sluice.storage.read.series.CounterRule;
-import io.sluice.datanode.query.aggregate.CounterReadings;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.value.Quality;
+import io.sluice.datanode.query.aggregate.CounterReadings;
 import io.sluice.datanode.query.aggregate.HeldAggregate;
 import io.sluice.datanode.query.aggregate.IntervalColumn;
 import io.sluice.datanode.query.expression.ColumnExpression;
@@ -16,12 +11,17 @@ import io.sluice.datanode.query.held.HeldValue;
 import io.sluice.datanode.query.held.IntervalColumns;
 import io.sluice.datanode.query.operator.AggregatedColumn;
 import io.sluice.sql.expression.Expression;
+import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.read.series.CounterRule;
 import io.sluice.storage.read.series.Statistic;
 import io.sluice.storage.read.series.StepRule;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import org.apache.tsfile.enums.TSDataType;
 
 /** The aggregates of held values that have the same argument and the same condition. */
 final class HeldTerm {

@@ -1,6 +1,4 @@
 package io.sluice.datanode.query.plan;
-import org.apache.tsfile.enums.TSDataType;
-import io.sluice.storage.read.series.Statistic;
 
 import io.sluice.common.feature.Feature;
 import io.sluice.common.status.StatusException;
@@ -16,10 +14,12 @@ import io.sluice.datanode.query.scalar.Difference;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.sql.expression.Expression;
 import io.sluice.storage.read.RowBlocks;
+import io.sluice.storage.read.series.Statistic;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.apache.tsfile.enums.TSDataType;
 
 /** Creates the scans of a query, each with the WHERE applied. */
 final class Scans {
@@ -50,7 +50,10 @@ final class Scans {
   /** Returns whether every node computes a statistic for series of a type. */
   boolean isAvailable(Statistic statistic, TSDataType type) {
     return statistic.isIndexed(type)
-        || regions.features().supports(Statistic.RUN.contains(statistic) ? Feature.COUNTER_RUNS : Feature.STEP_STATISTICS);
+        || regions
+            .features()
+            .supports(
+                Statistic.RUN.contains(statistic) ? Feature.COUNTER_RUNS : Feature.STEP_STATISTICS);
   }
 
   /** Only for a query with HOLD. */

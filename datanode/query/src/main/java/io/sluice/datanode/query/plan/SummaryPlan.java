@@ -106,7 +106,9 @@ final class SummaryPlan {
   }
 
   private boolean isAvailable(StatisticAggregate aggregate, TSDataType stored) {
-    return aggregate.inputs().stream().flatMap(List::stream).allMatch(one -> scans.isAvailable(one, stored));
+    return aggregate.inputs().stream()
+        .flatMap(List::stream)
+        .allMatch(one -> scans.isAvailable(one, stored));
   }
 
   /** Compiles an argument with a column in the place of its series. */
