@@ -78,6 +78,7 @@ public enum Feature {
   SELECTED_GAPS(7, "pipes that send the gaps of their series, and the state at their start time"),
   QUOTED_NAMES(7, "wildcards that match names in backquotes"),
   SAMPLING(7, "the sampling of series"),
+  COUNTER_RUNS(7, "statistics of counters that recognize dips and false zeros"),
   CLUSTER_SECRET(7, "the cluster secret"),
   UNLISTED_ADDRESSES(7, "the refusal of senders without a user at a cloud with an authority");
 

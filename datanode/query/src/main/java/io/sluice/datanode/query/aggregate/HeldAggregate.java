@@ -53,7 +53,7 @@ public record HeldAggregate(
         yield new HeldAggregate(Sum.inUnits((double) unit), IntervalColumn.AREA);
       }
       case "counter_increase" -> {
-        requireNumberOrBoolean(types, attributes);
+        Arguments.requireNumberOrBoolean(types.get(0), attributes);
         yield new HeldAggregate(
             Sum.inUnits(1), List.of(IntervalColumn.INCREASE), CounterIncrease.ruleOf(attributes));
       }
@@ -102,14 +102,7 @@ public record HeldAggregate(
 
   private static void requireSteps(List<TSDataType> types, Attributes attributes, List<String> keys)
       throws StatusException {
-    requireNumberOrBoolean(types, attributes);
+    Arguments.requireNumberOrBoolean(types.get(0), attributes);
     attributes.requireOnly(keys);
-  }
-
-  private static void requireNumberOrBoolean(List<TSDataType> types, Attributes attributes)
-      throws StatusException {
-    if (types.get(0) != TSDataType.BOOLEAN) {
-      Arguments.requireNumber(types.get(0), attributes);
-    }
   }
 }

@@ -15,11 +15,13 @@ import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.sql.expression.Expression;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.read.RowBlocks;
+import io.sluice.storage.read.series.Statistic;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.apache.tsfile.enums.TSDataType;
 
 /** Creates the scans of a query, each with the WHERE applied. */
 final class Scans {
@@ -47,9 +49,13 @@ final class Scans {
     return wanted.profile();
   }
 
-  /** Returns whether every node computes the statistics that the indexes of TsFiles lack. */
-  boolean hasAllStatistics() {
-    return regions.features().supports(Feature.STEP_STATISTICS);
+  /** Returns whether every node computes a statistic for series of a type. */
+  boolean isAvailable(Statistic statistic, TSDataType type) {
+    return statistic.isIndexed(type)
+        || regions
+            .features()
+            .supports(
+                Statistic.RUN.contains(statistic) ? Feature.COUNTER_RUNS : Feature.STEP_STATISTICS);
   }
 
   /** Only for a query with HOLD. */
