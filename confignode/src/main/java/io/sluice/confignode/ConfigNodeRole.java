@@ -4,6 +4,7 @@ import io.sluice.common.config.HostPort;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
 import io.sluice.common.config.SettingsException;
+import io.sluice.common.continuous.QueryReview;
 import io.sluice.common.file.FileTrouble;
 import io.sluice.common.metrics.MetricsAccess;
 import io.sluice.common.metrics.MetricsEndpoint;
@@ -26,6 +27,7 @@ import io.sluice.confignode.thrift.JoinConverter;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.ServiceLoader;
 import java.util.stream.Stream;
 
 /** A ConfigNode as the settings describe it. */
@@ -52,6 +54,17 @@ public final class ConfigNodeRole implements NodeRole {
             SenderLockouts.of(settings, image).stream(),
             GatewayLockout.of(image).stream())
         .flatMap(steps -> steps)
+        .toList();
+  }
+
+  @Override
+  public List<String> reviews(Settings settings) throws IOException {
+    var review =
+        new UpgradeReview(
+            NodeFolder.metadataIn(settings.folder(Parameters.CN_SYSTEM_DIR)),
+            ServiceLoader.load(QueryReview.class).findFirst().orElseThrow(),
+            settings.precision());
+    return Stream.concat(review.lines().stream(), UpgradeReview.ofIntervals(settings::text))
         .toList();
   }
 

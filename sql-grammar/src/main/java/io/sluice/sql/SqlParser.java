@@ -95,7 +95,6 @@ public final class SqlParser {
     try {
       TimeContext moment = new TimeContext(TimeBase.UTC_MS, 0);
       return parse("select " + node + " from root.d." + node, moment, PredictionMode.SLL, null)
-                  .statement()
               instanceof Select select
           && !select.last()
           && select.columns().size() == 1
@@ -113,22 +112,7 @@ public final class SqlParser {
    * @throws SqlException when the text is not a statement ({@link SqlException#SYNTAX}) or not a
    *     possible one ({@link SqlException#SEMANTIC})
    */
-  public static Statement parse(String sql, TimeBase base, Instant now) throws SqlException {
-    return read(sql, base, now).statement();
-  }
-
-  /** Returns the note on a stored statement, or an empty string. */
-  public static String noteOn(String sql) {
-    try {
-      return read(sql, TimeBase.UTC_MS, Instant.EPOCH).note();
-    } catch (SqlException reportedWhenItRuns) {
-      return "";
-    }
-  }
-
-  /** Like {@link #parse}, and also returns the note on the statement. */
-  public static ParsedStatement read(String commented, TimeBase base, Instant now)
-      throws SqlException {
+  public static Statement parse(String commented, TimeBase base, Instant now) throws SqlException {
     if (commented.length() > STATEMENT_CHARS_MAX) {
       throw SqlException.syntax(
           1, 0, "a statement has at most " + STATEMENT_CHARS_MAX + " characters");
@@ -149,13 +133,18 @@ public final class SqlParser {
    * The fast SLL mode may refuse statements that the LL mode accepts, never the other way round. So
    * a refusal is checked in LL mode.
    */
-  private static ParsedStatement parseExactly(String sql, TimeContext moment) throws SqlException {
+  private static Statement parseExactly(String sql, TimeContext moment) throws SqlException {
     try {
       return parse(sql, moment, PredictionMode.LL, null);
     } catch (ParseRefusal refusal) {
       Optional<SqlException> unsupported = UnsupportedStatements.refusal(sql);
       if (unsupported.isPresent()) {
         throw unsupported.get();
+      }
+      Optional<String> advice =
+          Optional.ofNullable(refusal.wrong()).flatMap(MisleadingTimes::adviceAt);
+      if (advice.isPresent()) {
+        throw ParseRefusal.semantic(advice.get()).meant();
       }
       String meant = MistypedWord.meant(sql, refusal, text -> refusalOf(text, moment, null));
       ParseRefusal said = meant == null ? refusal : refusalOf(sql, moment, meant);
@@ -172,15 +161,15 @@ public final class SqlParser {
     }
   }
 
-  private static ParsedStatement parse(
+  private static Statement parse(
       String sql, TimeContext moment, PredictionMode mode, String meant) {
     BoundedLexer lexer = new BoundedLexer(CharStreams.fromString(sql));
     SqlGrammar grammar = grammar(lexer, mode, meant);
     ReadAlong readAlong = new ReadAlong(moment, lexer);
     grammar.addParseListener(readAlong);
     SqlGrammar.SingleStatementContext tree = grammar.singleStatement();
-    String note = MisleadingTimes.check(tree.statement());
-    return new ParsedStatement(new StatementBuilder(moment, readAlong.rows()).visit(tree), note);
+    MisleadingTimes.check(tree.statement());
+    return new StatementBuilder(moment, readAlong.rows()).visit(tree);
   }
 
   static SqlGrammar grammar(BoundedLexer lexer, PredictionMode mode, String meant) {

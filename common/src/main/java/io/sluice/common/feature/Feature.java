@@ -77,6 +77,7 @@ public enum Feature {
   SOURCE_HORIZONS(7, "the record of how far senders are complete"),
   SELECTED_GAPS(7, "pipes that send the gaps of their series, and the state at their start time"),
   SAMPLING(7, "the sampling of series"),
+  QUERY_DIALECT(7, "continuous queries without HOLD or RAW, or with the syntax of 0.7.0,"),
   CLUSTER_SECRET(7, "the cluster secret"),
   UNLISTED_ADDRESSES(7, "the refusal of senders without a user at a cloud with an authority");
 

@@ -53,6 +53,14 @@ public interface NodeRole {
   List<String> lockouts(Settings settings) throws IOException;
 
   /**
+   * Returns the stored definitions of an earlier release that the operator should review. Each text
+   * has the name, the reason and the step. They do not hold an upgrade back.
+   */
+  default List<String> reviews(Settings settings) throws IOException {
+    return List.of();
+  }
+
+  /**
    * Starts it and returns when it serves.
    *
    * @param certificates those of the process, which outlast the role

@@ -57,7 +57,20 @@ public final class StartDryRun {
     }
     // A cluster that uses its secret has been upgraded, and has the new defaults already.
     if (!stage.hasReached(SecretStage.SHARED)) {
+      printReviews(settings, roles);
       requireNoLockout(settings, roles);
+    }
+  }
+
+  /** The Debian package finds these lines by their first word. */
+  private static void printReviews(Settings settings, List<String> roles)
+      throws IOException, NodeStartException {
+    for (String role : roles) {
+      if (settings.hasNode(role)) {
+        NodeRole.named(role)
+            .reviews(settings)
+            .forEach(text -> System.out.println("review: " + text));
+      }
     }
   }
 

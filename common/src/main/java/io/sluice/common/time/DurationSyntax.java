@@ -13,10 +13,11 @@ import java.util.stream.Stream;
 
 /**
  * The grammar of durations in statements, links and configuration files: a sequence of numbers with
- * units, such as {@code 1h30m}, {@code 2w} or {@code 1mo}, in any letter case.
+ * units, such as {@code 1h30m}, {@code 2w} or {@code 1mo}, in any letter case. The unit {@code M}
+ * is ambiguous, and only configuration files accept it.
  */
 public final class DurationSyntax {
-  /** Finds the unit of {@code 6M}, which means minutes although its author may mean months. */
+  /** Finds the unit of {@code 6M}, by which an author can mean minutes or months. */
   public static final Pattern CAPITAL_M = Pattern.compile("(?<=\\d ?)M(?!\\p{Alpha})");
 
   private static final Pattern PART = Pattern.compile("(\\d++)(\\p{Alpha}++)");
@@ -59,7 +60,7 @@ public final class DurationSyntax {
     Matcher part = PART.matcher(text);
     for (int start = 0; start < text.length(); start = part.end()) {
       ChronoUnit unit =
-          part.region(start, text.length()).lookingAt()
+          part.region(start, text.length()).lookingAt() && !part.group(2).equals("M")
               ? UNITS.get(part.group(2).toLowerCase(Locale.ROOT))
               : null;
       if (unit == null) {
@@ -71,11 +72,12 @@ public final class DurationSyntax {
   }
 
   /**
-   * Returns the length of a duration in a configuration file, where a space may precede a unit. The
-   * result is empty unless it is a whole number of milliseconds from {@code min} to {@code max}.
+   * Returns the length of a duration in a configuration file, where a space may precede a unit, and
+   * {@code M} means minutes. The result is empty unless it is a whole number of milliseconds from
+   * {@code min} to {@code max}.
    */
   public static Optional<Duration> setting(String text, Duration min, Duration max) {
-    return length(SPACE_BEFORE_UNIT.matcher(text).replaceAll(""), min, max)
+    return length(SPACE_BEFORE_UNIT.matcher(text).replaceAll("").toLowerCase(Locale.ROOT), min, max)
         .filter(sum -> sum.equals(sum.truncatedTo(ChronoUnit.MILLIS)));
   }
 

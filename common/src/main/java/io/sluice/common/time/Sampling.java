@@ -88,7 +88,6 @@ public record Sampling(Mode mode, long intervalNs, SetBy setBy) {
       case "auto" -> Optional.of(undecided(setBy));
       default ->
           DurationSyntax.length(text, Duration.ofNanos(1), INTERVAL_MAX)
-              .filter(interval -> !DurationSyntax.CAPITAL_M.matcher(text).find())
               .map(interval -> sampled(interval, setBy));
     };
   }

@@ -18,7 +18,8 @@ class DurationSyntaxTest {
 
   @Test
   void distinguishesTheUnitsThatBeginWithM() {
-    assertThat(DurationSyntax.parts("1Mo2M3MS"))
+    assertThat(DurationSyntax.parts("1Mo2M3MS")).isEmpty();
+    assertThat(DurationSyntax.parts("1Mo2m3MS"))
         .contains(
             List.of(
                 new DurationSyntax.Part(1, ChronoUnit.MONTHS),

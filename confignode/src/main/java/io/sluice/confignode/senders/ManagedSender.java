@@ -43,6 +43,7 @@ record ManagedSender(
   private static final int REQUESTS_SENT_MAX = 5;
 
   private static final Pattern BEFORE_0_6 = Pattern.compile("0\\.[1-5]\\..*");
+  private static final Pattern BEFORE_0_7 = Pattern.compile("0\\.[1-6]\\..*");
 
   /** Returns the directives that the sender is to be told. */
   List<Directive> toSend() {
@@ -60,6 +61,13 @@ record ManagedSender(
 
   /** Returns what keeps the sender from carrying out the statement of an open directive. */
   private Optional<String> obstacle(Directive directive) {
+    List<Directive> statement =
+        directives.stream().filter(other -> other.id() == directive.id()).toList();
+    if (statement.stream().anyMatch(one -> one.feature() == Feature.QUERY_DIALECT)
+        && BEFORE_0_7.matcher(sender.peer().version()).matches()) {
+      return Optional.of(
+          "The sender is older than Sluice 0.7.0, and would give the queries another meaning. Upgrade it, or give each query HOLD or RAW and use only the syntax of its version.");
+    }
     if (directive.feature().level() > Feature.MANAGED_KINDS.level()
         && BEFORE_0_6.matcher(sender.peer().version()).matches()) {
       return Optional.of(
@@ -67,8 +75,7 @@ record ManagedSender(
               ? "The sender is older than Sluice 0.6.0 and would ignore the time range. Upgrade it, or run STOP SENDER REQUEST and omit WHERE."
               : "The sender is older than Sluice 0.6.0. Upgrade it, or withdraw the statement.");
     }
-    return directives.stream()
-        .filter(other -> other.id() == directive.id())
+    return statement.stream()
         .flatMap(other -> history.lacks(other).stream())
         .map(ManagedKind::notAllowed)
         .findFirst();

@@ -3,6 +3,7 @@ package io.sluice.confignode.senders;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.sluice.common.continuous.QueryDialect;
 import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.rpc.PipeStatus;
 import io.sluice.common.rpc.SenderContact;
@@ -142,6 +143,21 @@ class SenderDirectivesTest {
     assertThat(heartbeat("site1", forOne)).containsExactly(again);
     alter("*", List.of("linger_ms"));
     assertThat(heartbeat("site1", forOne)).isEmpty();
+  }
+
+  @Test
+  void aStatementWithQueriesInTheNewDialectWaitsForTheUpgradeOfTheSender() throws StatusException {
+    var status =
+        new SenderStatus(
+            "root.**", Map.of("managed_kinds", "continuous_queries"), Outcomes.NONE, 0, 0);
+    List<String> attributes = List.of("continuous_queries", "linger_ms");
+    version = "0.6.0";
+    alter("*", attributes, "CREATE CQ", "1");
+    assertThat(heartbeat("site1", "p", 1, status)).hasSize(2);
+    alter("*", attributes, QueryDialect.marked("CREATE CQ"), "2");
+    assertThat(heartbeat("site1", "p", 1, status)).isEmpty();
+    version = "0.7.0";
+    assertThat(heartbeat("site1", "p", 1, status)).hasSize(2);
   }
 
   @Test

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -150,6 +151,100 @@ class RollingUpgradeIT {
   }
 
   @Test
+  void continuousQueriesKeepTheirMeaningWhileBothEndsAreUpgraded() throws Exception {
+    LocalNode cloud = cluster("receiver").addStandalone();
+    LocalNode edge = cluster("sender").addStandalone();
+    cloud.begin();
+    edge.start();
+    cloud.awaitReady();
+    String query =
+        "CREATE CQ %1$s RESAMPLE EVERY 1s BEGIN SELECT avg(v) INTO root.sums.d(%1$s) FROM root.plant.d %2$sGROUP BY (%3$s) END";
+    String set = "ALTER SENDERS '*' SET continuous_queries='%s'";
+    String means = query.formatted("means", "RAW ", "1m");
+    String sixes = query.formatted("sixes", "RAW ", "6m");
+    String results = "SELECT means, sixes FROM root.sums.d";
+    run(cloud, "ALTER USER root SET PASSWORD 'root'");
+    run(
+        edge,
+        "ALTER USER root SET PASSWORD 'root'",
+        "INSERT INTO root.plant.d(time, v) VALUES (0, 1), (50000, 3)",
+        "CREATE PIPESINK c AS IoTDB (host='127.0.0.1', port=%d, user='root', password='root', heartbeat_interval_seconds=1, managed_selection='root.**', managed_kinds='all')"
+            .formatted(cloud.port("dn_rpc_port")),
+        "CREATE PIPE p TO c FROM (SELECT d*.* FROM root.plant)",
+        "START PIPE p",
+        query.formatted("sixes", "", "6M"));
+    run(cloud, set.formatted(query.formatted("means", "", "1m")));
+    awaitRows(edge, results, "0 2.0 2.0");
+    // A query that is created again would replace these results.
+    run(edge, "INSERT INTO root.sums.d(time, means, sixes) VALUES (0, 7, 7)");
+
+    useThisBuild();
+    assertThat(cloud.maintain("check", "standalone"))
+        .contains("review: continuous query means of the senders '*': It averages", "can start");
+    cloud.stop();
+    cloud.start();
+    assertThat(column(cloud, "SHOW SENDER SETTINGS", "Value")).containsExactly(means);
+    String added = query.formatted("added", "RAW ", "1m");
+    run(cloud, set.formatted(means + ";" + added));
+    awaitRows(edge, "SELECT added FROM root.sums.d", "0 2.0");
+    String automatic = query.formatted("automatic", "", "1m");
+    run(cloud, set.formatted(String.join(";", means, sixes, automatic)));
+    eventually(
+        () ->
+            assertThat(column(cloud, "SHOW SENDERS", "Failures").toString())
+                .contains("older than Sluice 0.7.0"));
+
+    assertThat(edge.maintain("check", "standalone"))
+        .contains(
+            "review: continuous query sixes: The unit M in 6M",
+            "review: continuous query means, which the receiver of the sink c manages:",
+            "review: pipe p: The wildcard d*",
+            "can start");
+    edge.stop();
+    edge.start();
+    eventually(
+        () ->
+            assertThat(column(edge, "SHOW CQS", "Query")).containsExactly(automatic, means, sixes));
+    run(cloud, "ALTER SENDERS '*' REVERT TO VERSION 2");
+    eventually(() -> assertThat(column(edge, "SHOW CQS", "Query")).containsExactly(added, means));
+    run(
+        edge,
+        "ALTER TIMESERIES root.plant.d.v SET SAMPLING ON CHANGE",
+        "INSERT INTO root.plant.d(time, v) VALUES (60000, 1), (110000, 3)");
+    awaitRows(edge, results, "0 7.0 7.0", "60000 2.0 null");
+    assertThat(edge.maintain("check", "standalone")).doesNotContain("review:");
+    edge.kill9();
+    cloud.kill9();
+  }
+
+  private static void eventually(ThrowingRunnable assertion) {
+    await().atMost(Duration.ofSeconds(45)).ignoreExceptions().untilAsserted(assertion);
+  }
+
+  private static void run(LocalNode node, String... statements) throws Exception {
+    try (Sql sql = Sql.at(node)) {
+      sql.run(statements);
+    }
+  }
+
+  private static List<String> column(LocalNode node, String query, String name) throws Exception {
+    try (Sql sql = Sql.at(node)) {
+      Sql.Table table = sql.table(query);
+      return table.rows().stream().map(row -> table.value(row, name)).toList();
+    }
+  }
+
+  private static void awaitRows(LocalNode node, String query, String... rows) throws Exception {
+    try (Sql sql = Sql.at(node)) {
+      eventually(
+          () ->
+              assertThat(sql.table(query).rows())
+                  .map(row -> String.join(" ", row))
+                  .containsExactly(rows));
+    }
+  }
+
+  @Test
   void theCheckHoldsBackANodeThatWasOpenedByHand() throws Exception {
     LocalNode node = cluster("open").addStandalone();
     node.set("proxy_protocol_addresses", "127.0.0.1");
@@ -209,7 +304,7 @@ class RollingUpgradeIT {
           .until(() -> sql.table("SHOW PROBLEMS").rows().toString().contains("OPEN_PORTS"));
       LocalNode replacement = cluster.addDataNode(Map.of("GIVEN", "pending"));
       replacement.start();
-      await().atMost(LONG).ignoreExceptions().untilAsserted(() -> sql.run("REMOVE DATANODE " + id));
+      eventually(() -> sql.run("REMOVE DATANODE " + id));
       await().atMost(LONG).untilAsserted(() -> InternalPorts.assertClosed(replacement));
       assertThat(sql.table("SELECT s FROM root.t.d").rows()).hasSize(1);
     }

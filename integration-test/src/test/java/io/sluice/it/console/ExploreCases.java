@@ -145,7 +145,7 @@ abstract class ExploreCases extends ConsoleSteps {
             const { parseTypedRange } = await import('./explore/typed-range.js');
             const { formatSecond } = await import('./ui/format.js');
             const thursday = new Date('2026-03-05T12:00').getTime();
-            return ['03:10 on Tuesday', 'fri', 'Monday 22:00 to 06:00', 'now-2h to now', 'thu 22:00 to 06:00', '2026-02-30', '25:00', 'soon']
+            return ['03:10 on Tuesday', 'fri', 'Monday 22:00 to 06:00', 'now-2h to now', 'thu 22:00 to 06:00', '2026-02-30', '25:00', 'soon', 'now-6M to now']
               .map((text) => parseTypedRange(text, thursday))
               .map((range) => range ? `${formatSecond(range.from)}/${formatSecond(range.to)}` : 'none');
             """);
@@ -157,6 +157,7 @@ abstract class ExploreCases extends ConsoleSteps {
                 "2026-03-02 22:00:00/2026-03-03 06:00:00",
                 "2026-03-05 10:00:00/2026-03-05 12:00:00",
                 "2026-02-26 22:00:00/2026-02-27 06:00:00",
+                "none",
                 "none",
                 "none",
                 "none"));

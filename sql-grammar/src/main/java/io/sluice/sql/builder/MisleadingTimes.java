@@ -3,23 +3,27 @@ package io.sluice.sql.builder;
 import io.sluice.common.time.DurationSyntax;
 import io.sluice.sql.grammar.SqlGrammar;
 import io.sluice.sql.refusal.ParseRefusal;
+import io.sluice.sql.time.DurationText;
 import java.time.LocalDate;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.antlr.v4.runtime.ParserRuleContext;
+import org.antlr.v4.runtime.Token;
+import org.antlr.v4.runtime.misc.Interval;
 import org.antlr.v4.runtime.tree.ParseTree;
 import org.antlr.v4.runtime.tree.TerminalNode;
 
 /**
- * Finds times that are valid SQL but rarely mean what their author thinks. The partial date {@code
- * 2026-04} is a subtraction, and {@code 6M} is six minutes. A statement that removes or overwrites
- * points is rejected for them. Any other keeps its meaning, on which programs may rely, and gets a
- * note.
+ * Finds times that rarely mean what their author thinks. The partial date {@code 2026-04} would be
+ * a subtraction, and {@code 6M} would be six minutes. Every statement is rejected for them.
  */
 public final class MisleadingTimes {
   private static final String YEAR = "(?<year>(?:19|2[01])\\d\\d)";
@@ -33,76 +37,121 @@ public final class MisleadingTimes {
   private static final Pattern OTHER_DATE =
       leading("[0-3]?\\d[-/][0-3]\\d|" + YEAR + "-0\\d\\d|20[23]\\d\\s*[-+]\\s*\\d\\w{1,2}");
 
+  /** A month that is an unlikely subtraction even where a number can be meant. */
+  private static final Pattern EVIDENT_MONTH = leading(YEAR + "-0[1-9]|20[23]\\d-1[0-2]");
+
+  private static final Set<String> FUNCTIONS = Set.of("time_integral", "time_weighted_avg");
+  private static final Set<String> FUNCTION_DURATIONS = Set.of("unit", "maxgap");
+  private static final Set<String> STATEMENT_DURATIONS =
+      Set.of("ttl", "expires", "interval", "pause", "backup_interval", "backup_check_interval");
+
+  /** Enough for a month with blanks around its sign. */
+  private static final int MONTH_CHARS_MAX = 16;
+
+  /**
+   * A misleading time.
+   *
+   * @param place its code points in the statement
+   * @param plain an accepted spelling of what 0.6.0 has read there
+   */
+  public record Finding(Interval place, String plain, String advice) {}
+
   private MisleadingTimes() {}
 
   private static Pattern leading(String date) {
-    return Pattern.compile("[(\\s]*(?<date>" + date + ")(?!\\w|[-/.]\\d)");
+    return Pattern.compile("[(\\s'\"]*(?<date>" + date + ")(?!\\w|[-/.]\\d)");
   }
 
-  /** Returns the note for a statement, which is usually empty, or rejects the statement. */
-  public static String check(SqlGrammar.StatementContext statement) {
-    String note = firstIn(statement).orElse("");
-    if (!note.isEmpty() && removesPoints(statement)) {
-      throw ParseRefusal.semantic(note + " Nothing was changed.");
+  /** Rejects a statement with a misleading time. */
+  public static void check(ParseTree statement) {
+    List<Finding> findings = in(statement);
+    if (!findings.isEmpty()) {
+      throw ParseRefusal.semantic(findings.get(0).advice());
     }
-    return note;
   }
 
-  /** Returns the note for a duration with the unit {@code M}. */
-  public static Optional<String> ofDuration(String duration) {
-    Matcher unit = DurationSyntax.CAPITAL_M.matcher(ParseRefusal.shown(duration));
-    return DurationSyntax.CAPITAL_M.matcher(duration).find()
-        ? Optional.of(
-            "The unit M in %s means minutes. Write %s for months, or %s for minutes."
-                .formatted(
-                    ParseRefusal.shown(duration), unit.replaceAll("mo"), unit.replaceAll("m")))
-        : Optional.empty();
+  /** Returns the advice for a syntax error at the sign of a partial date, as in an INSERT. */
+  public static Optional<String> adviceAt(Token wrong) {
+    int start = wrong.getStartIndex() - "2026".length();
+    if (wrong.getType() != SqlGrammar.MINUS || start < 0) {
+      return Optional.empty();
+    }
+    String text = wrong.getInputStream().getText(Interval.of(start, start + MONTH_CHARS_MAX));
+    return ofMonth(text, start).map(Finding::advice);
   }
 
-  private static boolean removesPoints(SqlGrammar.StatementContext statement) {
-    return statement instanceof SqlGrammar.DeleteDataContext
-        || statement instanceof SqlGrammar.SetTtlContext
-        || statement instanceof SqlGrammar.RecomputeContinuousQueryContext
-        || statement.getChild(0) instanceof SqlGrammar.RecomputeSendersContext
-        || statement instanceof SqlGrammar.RepairPipeContext
-        || (statement.getChild(0) instanceof SqlGrammar.CompareSendersContext compare
-            && compare.REPAIR() != null);
-  }
-
-  private static Optional<String> firstIn(ParseTree statement) {
+  /** Returns the misleading times of a statement. */
+  public static List<Finding> in(ParseTree statement) {
     Deque<ParseTree> open = new ArrayDeque<>(List.of(statement));
-    Optional<String> note = Optional.empty();
-    while (note.isEmpty() && !open.isEmpty()) {
+    List<Finding> findings = new ArrayList<>();
+    while (!open.isEmpty()) {
       ParseTree node = open.pop();
-      note = noteOn(node);
+      findings.addAll(of(node));
       for (int i = node.getChildCount() - 1; i >= 0; i--) {
         open.push(node.getChild(i));
       }
     }
-    return note;
+    return findings;
   }
 
-  private static Optional<String> noteOn(ParseTree node) {
-    if (node instanceof TerminalNode token
-        && token.getSymbol().getType() == SqlGrammar.DURATION
-        && !(node.getParent() instanceof SqlGrammar.IdentifierContext)) {
-      return ofDuration(token.getText());
+  private static List<Finding> of(ParseTree node) {
+    if (node instanceof TerminalNode token) {
+      return token.getSymbol().getType() == SqlGrammar.DURATION
+              && !(node.getParent() instanceof SqlGrammar.IdentifierContext)
+          ? ofDuration(token.getSymbol())
+          : List.of();
     }
-    if (node instanceof SqlGrammar.TimeWindowContext
-        || node instanceof SqlGrammar.ResampleContext) {
-      return ofMoments(
-          ((ParserRuleContext) node).getRuleContexts(SqlGrammar.ConditionContext.class));
-    }
-    if (node instanceof SqlGrammar.ComparisonContext comparison && node.getChildCount() > 1) {
+    var rule = (ParserRuleContext) node;
+    if (setsDuration(rule)) {
+      return ofDuration(rule.getStop());
+    } else if (rule instanceof SqlGrammar.TimeWindowContext
+        || rule instanceof SqlGrammar.ResampleContext) {
+      return ofMoments(rule.getRuleContexts(SqlGrammar.ConditionContext.class).stream());
+    } else if (rule instanceof SqlGrammar.ComparisonContext comparison
+        && rule.getChildCount() > 1) {
       List<ParserRuleContext> operands = new ArrayList<>(List.of(comparison.expression()));
       comparison
           .predicate()
           .forEach(one -> operands.addAll(one.getRuleContexts(SqlGrammar.ExpressionContext.class)));
-      return operands.stream().anyMatch(MisleadingTimes::isTime)
-          ? ofMoments(operands)
-          : Optional.empty();
+      boolean ofTime = operands.stream().anyMatch(MisleadingTimes::isTime);
+      return ofMoments(operands.stream().filter(one -> ofTime || isEvidentMonth(one)));
     }
-    return Optional.empty();
+    return List.of();
+  }
+
+  /** Tags and the attributes of user-defined functions can have any text under the same keys. */
+  private static boolean setsDuration(ParserRuleContext rule) {
+    ParserRuleContext parent = rule.getParent();
+    if (rule instanceof SqlGrammar.ArgumentContext) {
+      return rule.getStop().getType() == SqlGrammar.STRING
+          && FUNCTIONS.contains(word(parent.getStart()))
+          && FUNCTION_DURATIONS.contains(word(rule.getStart()));
+    }
+    return (rule instanceof SqlGrammar.AttributeContext
+            || rule instanceof SqlGrammar.SettingContext)
+        && (parent instanceof SqlGrammar.StatementContext
+            || parent instanceof SqlGrammar.ProblemsContext)
+        && STATEMENT_DURATIONS.contains(word(rule.getStart()));
+  }
+
+  private static String word(Token token) {
+    return token.getText().replaceAll("['\"`]", "").toLowerCase(Locale.ROOT);
+  }
+
+  private static List<Finding> ofDuration(Token token) {
+    return DurationText.ambiguity(token.getText()).stream()
+        .map(
+            advice ->
+                new Finding(
+                    Interval.of(token.getStartIndex(), token.getStopIndex()),
+                    DurationSyntax.CAPITAL_M.matcher(token.getText()).replaceAll("m"),
+                    advice))
+        .toList();
+  }
+
+  private static boolean isEvidentMonth(ParserRuleContext operand) {
+    return operand.getChildCount() > 1
+        && EVIDENT_MONTH.matcher(ParseRefusal.textOf(operand)).lookingAt();
   }
 
   private static boolean isTime(ParseTree operand) {
@@ -119,28 +168,39 @@ public final class MisleadingTimes {
     return true;
   }
 
-  private static Optional<String> ofMoments(List<? extends ParserRuleContext> moments) {
-    return moments.stream().flatMap(one -> ofMoment(ParseRefusal.textOf(one)).stream()).findFirst();
+  private static List<Finding> ofMoments(Stream<? extends ParserRuleContext> moments) {
+    return moments
+        .flatMap(one -> ofMoment(ParseRefusal.textOf(one), one.getStart().getStartIndex()).stream())
+        .toList();
   }
 
-  private static Optional<String> ofMoment(String text) {
-    String note =
-        "%s is read as a number, because it is not a complete date. Write the year, the month and the day, as in %s.";
+  private static Optional<Finding> ofMoment(String text, int start) {
+    Matcher date = OTHER_DATE.matcher(text);
+    return ofMonth(text, start)
+        .or(
+            () ->
+                date.lookingAt()
+                    ? Optional.of(partial(date, start, LocalDate.of(2026, 4, 1)))
+                    : Optional.empty());
+  }
+
+  private static Optional<Finding> ofMonth(String text, int start) {
     for (Pattern form : MONTHS) {
       Matcher date = form.matcher(text);
       if (date.lookingAt()) {
-        return Optional.of(
-            note.formatted(
-                date.group("date"),
-                LocalDate.of(
-                    Integer.parseInt(date.group("year")),
-                    Integer.parseInt(date.group("month")),
-                    1)));
+        int year = Integer.parseInt(date.group("year"));
+        int month = Integer.parseInt(date.group("month"));
+        return Optional.of(partial(date, start, LocalDate.of(year, month, 1)));
       }
     }
-    Matcher date = OTHER_DATE.matcher(text);
-    return date.lookingAt()
-        ? Optional.of(note.formatted(date.group("date"), "2026-04-01"))
-        : Optional.empty();
+    return Optional.empty();
+  }
+
+  private static Finding partial(Matcher date, int start, LocalDate example) {
+    return new Finding(
+        Interval.of(start + date.start("date"), start + date.end("date") - 1),
+        "0 + " + date.group("date"),
+        "%s is not a complete date. Write the year, the month and the day, as in %s."
+            .formatted(date.group("date"), example));
   }
 }

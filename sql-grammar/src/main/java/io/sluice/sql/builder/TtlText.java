@@ -49,11 +49,6 @@ final class TtlText {
   }
 
   private static Attribute resolved(Attribute ttl) {
-    MisleadingTimes.ofDuration(ttl.value())
-        .ifPresent(
-            note -> {
-              throw ParseRefusal.semantic(note + " Nothing was changed.");
-            });
     return new Attribute(ttl.name(), Long.toString(milliseconds(ttl.value())));
   }
 

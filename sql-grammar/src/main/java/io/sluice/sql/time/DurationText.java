@@ -7,7 +7,9 @@ import io.sluice.sql.refusal.ParseRefusal;
 import io.sluice.sql.statement.CalendarDuration;
 import java.time.DateTimeException;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.regex.Matcher;
 
 /**
  * Durations as SQL writes them: {@code 1h30m}, {@code 2w}, {@code 1mo}. Months and years follow the
@@ -42,7 +44,22 @@ public final class DurationText {
         .orElseThrow(
             () ->
                 ParseRefusal.semantic(
-                    ParseRefusal.shown(duration) + " is not a valid duration, such as 1h30m"));
+                    ambiguity(duration)
+                        .orElse(
+                            ParseRefusal.shown(duration)
+                                + " is not a valid duration, such as 1h30m")));
+  }
+
+  /** Returns the error message for a duration with the unit {@code M}. */
+  public static Optional<String> ambiguity(String duration) {
+    if (!DurationSyntax.CAPITAL_M.matcher(duration).find()) {
+      return Optional.empty();
+    }
+    String shown = ParseRefusal.shown(duration);
+    Matcher unit = DurationSyntax.CAPITAL_M.matcher(shown);
+    return Optional.of(
+        "The unit M in %s is ambiguous. Write %s for months, or %s for minutes."
+            .formatted(shown, unit.replaceAll("mo"), unit.replaceAll("m")));
   }
 
   /** The ticks of a positive duration without months or years; empty for any other text. */

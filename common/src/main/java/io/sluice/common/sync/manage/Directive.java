@@ -1,5 +1,6 @@
 package io.sluice.common.sync.manage;
 
+import io.sluice.common.continuous.QueryDialect;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.path.PatternList;
 import io.sluice.common.sync.FreeDelivered;
@@ -68,6 +69,18 @@ public sealed interface Directive {
       return freesDelivered() ? Optional.of(ManagedKind.TTL) : ManagedKind.ofSetting(attribute);
     }
 
+    @Override
+    public Feature feature() {
+      return isOfQueries() && QueryDialect.isMarked(value)
+          ? Feature.QUERY_DIALECT
+          : Directive.super.feature();
+    }
+
+    /** Returns whether the value lists continuous queries. */
+    public boolean isOfQueries() {
+      return attribute.equals(ManagedKind.CONTINUOUS_QUERIES.key());
+    }
+
     /** Returns whether it lets the sender remove delivered points, as a TTL does. */
     public boolean freesDelivered() {
       return attribute.equals(SinkAttribute.FREE_DELIVERED.key())
@@ -81,7 +94,8 @@ public sealed interface Directive {
               && value.chars().noneMatch(Character::isISOControl))) {
         return value;
       }
-      return "%s #%08x".formatted(SenderStatus.shown(value, SUMMARY_CHARS), value.hashCode());
+      String text = isOfQueries() ? QueryDialect.withoutMark(value) : value;
+      return "%s #%08x".formatted(SenderStatus.shown(text, SUMMARY_CHARS), value.hashCode());
     }
 
     /**

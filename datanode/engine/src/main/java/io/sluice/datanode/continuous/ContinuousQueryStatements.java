@@ -1,5 +1,6 @@
 package io.sluice.datanode.continuous;
 
+import io.sluice.common.continuous.QueryDialect;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.net.LogText;
 import io.sluice.common.path.PathPattern;
@@ -20,6 +21,8 @@ import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;
 import io.sluice.datanode.query.FunctionNames;
 import io.sluice.datanode.query.into.Footprint;
+import io.sluice.datanode.query.into.RunBorders;
+import io.sluice.datanode.query.into.StoredQueries;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.rights.StatementNeeds;
 import io.sluice.datanode.routing.ClusterRegions;
@@ -109,10 +112,17 @@ public final class ContinuousQueryStatements implements ContinuousQueries {
   private String create(
       ContinuousQueryStatement.Create create, StatementContext context, UserView view)
       throws StatusException {
+    // Not a part of check: a sender must accept the queries that its receiver has stored before.
+    Optional<String> falsePeriods = RunBorders.falsePeriods(create, regions.precision());
+    if (falsePeriods.isPresent()) {
+      throw new StatusException(
+          StatusCode.SEMANTIC_ERROR,
+          "Cannot create continuous query " + create.name() + ". " + falsePeriods.get());
+    }
     String notes = check(new NewQuery(create, view, definitions, context));
+    ContinuousQueryInfo query = info(create, context);
     RemoteFailure.check(
-        configNode.call(
-            node -> node.createContinuousQuery(info(create, context), create.boundaryMs())));
+        configNode.call(node -> node.createContinuousQuery(query, create.boundaryMs())));
     return notes;
   }
 
@@ -138,17 +148,23 @@ public final class ContinuousQueryStatements implements ContinuousQueries {
       try {
         if (replaced != null && !former.contains(create.name())) {
           requireWithin(replaced, allowed);
+          String text = StoredQueries.read(replaced);
           LOG.warn(
               "A receiver asks to replace this continuous query: {}",
-              LogText.sanitize(replaced, replaced.length()));
+              LogText.sanitize(text, text.length()));
         }
         requireFunctions(create);
         check(new NewQuery(create, views.everything(), planned, context));
       } catch (StatusException e) {
         throw new StatusException(e.code(), "Query " + create.name() + ": " + e.getMessage(), e);
       }
-      prepared.add(
-          new ReceivedQuery(info(create, context), create.boundaryMs()).setReplaces(replaced));
+      ContinuousQueryInfo query = info(create, context);
+      // The ConfigNode lets a query continue only if its stored text is the same.
+      if (replaced != null
+          && StoredQueries.read(replaced).equals(StoredQueries.read(query.getStatement()))) {
+        query.setStatement(replaced);
+      }
+      prepared.add(new ReceivedQuery(query, create.boundaryMs()).setReplaces(replaced));
     }
     return prepared;
   }
@@ -205,11 +221,15 @@ public final class ContinuousQueryStatements implements ContinuousQueries {
     return query.check();
   }
 
-  private static ContinuousQueryInfo info(
-      ContinuousQueryStatement.Create create, StatementContext context) {
+  private ContinuousQueryInfo info(ContinuousQueryStatement.Create create, StatementContext context)
+      throws StatusException {
+    String stored = StoredQueries.store(create.text());
+    if (QueryDialect.isMarked(stored)) {
+      regions.features().require(Feature.QUERY_DIALECT);
+    }
     return new ContinuousQueryInfo(
         create.name(),
-        create.text(),
+        stored,
         context.zone().getId(),
         context.user(),
         create.everyMs(),

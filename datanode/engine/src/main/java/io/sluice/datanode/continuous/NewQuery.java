@@ -10,6 +10,7 @@ import io.sluice.datanode.continuous.core.QueryGraph;
 import io.sluice.datanode.continuous.core.WindowGrid;
 import io.sluice.datanode.query.Paths;
 import io.sluice.datanode.query.into.Footprint;
+import io.sluice.datanode.query.into.RunBorders;
 import io.sluice.datanode.query.plan.SelectedSeries;
 import io.sluice.datanode.statement.StatementContext;
 import io.sluice.datanode.statement.UserView;
@@ -59,7 +60,7 @@ record NewQuery(
     } else if (create.query().query().groupBy().rows() instanceof GroupBy.Windows) {
       notes.add(
           "Each run reads only its RANGE and ignores earlier late rows, because "
-              + QueryWindows.rangeDependentFunction(create.query().query()).orElse("the query")
+              + RunBorders.rangeDependentFunction(create.query().query()).orElse("the query")
               + " relates several windows.");
     }
     return String.join(" ", notes);

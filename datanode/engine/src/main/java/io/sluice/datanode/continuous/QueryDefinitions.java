@@ -11,6 +11,7 @@ import io.sluice.datanode.continuous.core.QueryGraph;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;
 import io.sluice.datanode.query.into.Footprint;
+import io.sluice.datanode.query.into.StoredQueries;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.sql.SqlParser;
 import io.sluice.sql.refusal.SqlException;
@@ -49,13 +50,13 @@ public final class QueryDefinitions {
     this.regions = regions;
   }
 
-  /** Parses a CREATE statement such that {@code now()} is the given time. */
+  /** Parses a stored CREATE statement such that {@code now()} is the given time. */
   static ContinuousQueryStatement.Create parse(
       String statement, String zone, TimePrecision precision, long nowMs) throws StatusException {
     try {
       return (ContinuousQueryStatement.Create)
           SqlParser.parse(
-              statement,
+              StoredQueries.read(statement),
               new TimeBase(ZoneId.of(zone), precision),
               TimePrecision.MILLISECOND.instant(nowMs));
     } catch (SqlException e) {

@@ -7,9 +7,9 @@ import io.sluice.common.time.ShownTime;
 import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.TimeScale;
+import io.sluice.datanode.query.into.StoredQueries;
 import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
-import io.sluice.sql.SqlParser;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -35,7 +35,7 @@ record QueryTable(TimeBase base) {
           progressOf(query).filter(known -> results.stage() != ResultState.Stage.CREATED);
       table.row(
           query.getName(),
-          query.getStatement(),
+          StoredQueries.read(query.getStatement()),
           state(query),
           query.isSetLastError()
               ? query.getLastError()
@@ -47,17 +47,7 @@ record QueryTable(TimeBase base) {
           nullIfEmpty(joined(results.excluded())),
           results.request().map(request -> period(request.times())).orElse(null));
     }
-    return table.result().withNote(noteOn(queries));
-  }
-
-  private static String noteOn(List<ContinuousQueryInfo> queries) {
-    for (ContinuousQueryInfo query : queries) {
-      String note = SqlParser.noteOn(query.getStatement());
-      if (!note.isEmpty()) {
-        return "Query " + query.getName() + ": " + note;
-      }
-    }
-    return "";
+    return table.result();
   }
 
   private static Optional<QueryProgress> progressOf(ContinuousQueryInfo query) {

@@ -14,6 +14,7 @@ import io.sluice.common.time.TimeBase;
 import io.sluice.datanode.continuous.core.WindowGrid;
 import io.sluice.datanode.internal.server.ContinuousRuns;
 import io.sluice.datanode.query.into.Footprint;
+import io.sluice.datanode.query.into.StoredQueries;
 import io.sluice.datanode.rights.Account;
 import io.sluice.datanode.rights.StatementNeeds;
 import io.sluice.datanode.routing.ClusterRegions;
@@ -117,7 +118,10 @@ public final class StartedRuns implements ContinuousRuns, AutoCloseable {
       if (known != null) {
         known.query.kill();
       }
-      known = new Started(wanted, running.begin(wanted::getStatement, clock, clock.nowMs()));
+      known =
+          new Started(
+              wanted,
+              running.begin(() -> StoredQueries.read(wanted.getStatement()), clock, clock.nowMs()));
       runs.put(wanted.getName(), known);
       Started fresh = known;
       threads.execute(() -> run(fresh));

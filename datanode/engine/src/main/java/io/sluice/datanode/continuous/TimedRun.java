@@ -12,6 +12,7 @@ import io.sluice.common.time.TimeSet;
 import io.sluice.datanode.continuous.core.Loss;
 import io.sluice.datanode.query.Paths;
 import io.sluice.datanode.query.into.ContinuousCopies;
+import io.sluice.datanode.query.into.RunBorders;
 import io.sluice.datanode.query.plan.Lineage;
 import io.sluice.datanode.query.plan.SelectedSeries;
 import io.sluice.datanode.query.scalar.ScalarFunctions;
@@ -153,9 +154,7 @@ final class TimedRun {
             && windows.calendar() == null
             && windows.step().months() == 0
             && query.rows().equals(Slice.ALL)
-            && QueryWindows.rangeDependentFunction(query)
-                .filter(ScalarFunctions::ofRows)
-                .isPresent()
+            && RunBorders.rangeDependentFunction(query).filter(ScalarFunctions::ofRows).isPresent()
         ? windows.step().ticks()
         : 0;
   }

@@ -15,6 +15,7 @@ import io.sluice.common.sync.manage.AnswerTable;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.Outcome;
 import io.sluice.common.sync.manage.ReceivedSetting;
+import io.sluice.datanode.query.into.StoredQueries;
 import io.sluice.datanode.request.SeriesRequest;
 import io.sluice.datanode.result.ResultColumn;
 import io.sluice.datanode.result.StatementResult;
@@ -88,7 +89,9 @@ public record Inspections(StatementExecutor statements, ClusterRegions regions, 
     List<List<String>> rows = new ArrayList<>();
     for (ReceivedSetting one : received) {
       int number = 0;
-      for (String line : one.setting().value().lines().toList()) {
+      String value = one.setting().value();
+      String shown = one.setting().isOfQueries() ? StoredQueries.read(value) : value;
+      for (String line : shown.lines().toList()) {
         number++;
         for (int at = 0; at < line.length(); at += AnswerTable.CELL_CHARS_MAX) {
           String text =

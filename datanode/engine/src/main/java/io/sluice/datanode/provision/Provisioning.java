@@ -14,6 +14,7 @@ import io.sluice.common.time.WallClock;
 import io.sluice.datanode.provision.ProvisioningProgress.State;
 import io.sluice.datanode.provision.ProvisioningScript.Step;
 import io.sluice.datanode.result.StatementResult;
+import io.sluice.sql.FormerDialect;
 import io.sluice.sql.SqlParser;
 import io.sluice.sql.refusal.SqlException;
 import io.sluice.sql.statement.ClusterStatement;
@@ -123,7 +124,8 @@ public final class Provisioning {
     ZoneId zone = ZoneId.systemDefault();
     CRC32C checksum = new CRC32C();
     for (Step step : script.steps()) {
-      Statement statement = parse(step, new TimeBase(zone, precision));
+      Statement statement =
+          parse(step, wasAccepted(statements.size()), new TimeBase(zone, precision));
       zone = statement instanceof ClusterStatement.SetTimeZone set ? set.zone() : zone;
       statements.add(statement);
       zones.add(zone);
@@ -143,10 +145,21 @@ public final class Provisioning {
         && checksums.get(progress.executed()) == progress.checksum();
   }
 
-  private Statement parse(Step step, TimeBase base) throws ProvisioningException {
+  /**
+   * Returns whether an earlier start, perhaps of 0.6.0, has accepted a statement. After a failure,
+   * the operator may have changed the statements that were not executed.
+   */
+  private boolean wasAccepted(int index) {
+    return earlier
+        .filter(one -> index < one.executed() || one.state() == State.RUNNING)
+        .isPresent();
+  }
+
+  private Statement parse(Step step, boolean accepted, TimeBase base) throws ProvisioningException {
     Statement statement;
     try {
-      statement = SqlParser.parse(step.sql(), base, WallClock.SYSTEM.now());
+      String sql = accepted ? FormerDialect.withPlainTimes(step.sql()) : step.sql();
+      statement = SqlParser.parse(sql, base, WallClock.SYSTEM.now());
     } catch (SqlException e) {
       throw script.error(step.line(), syntaxError(step, base).orElse(e.getMessage()));
     }

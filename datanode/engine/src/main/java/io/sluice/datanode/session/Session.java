@@ -22,7 +22,6 @@ import io.sluice.datanode.statement.running.QueryLimit;
 import io.sluice.datanode.statement.schema.LegalPath;
 import io.sluice.datanode.statement.sender.ReceiptLedger;
 import io.sluice.datanode.write.WriteOutcome;
-import io.sluice.sql.ParsedStatement;
 import io.sluice.sql.SqlComments;
 import io.sluice.sql.SqlParser;
 import io.sluice.sql.statement.Select;
@@ -231,21 +230,19 @@ public final class Session implements AutoCloseable {
 
   private StatementResult plan(String sql, StatementContext context) throws StatusException {
     StatementExecutor executor = services.statements();
-    ParsedStatement parsed = executor.parse(sql, context);
-    Statement statement = parsed.statement();
+    Statement statement = executor.parse(sql, context);
     if (!(statement instanceof SelectInto)) {
-      return executor.execute(sql, statement, context).withNote(parsed.note());
+      return executor.execute(sql, statement, context);
     }
     Consumer<StatusException> onFailure =
         cause -> rejections.record("SELECT INTO", 1, WriteOutcome.refused(cause));
     try {
       StatementResult.Rows rows = (StatementResult.Rows) executor.execute(sql, statement, context);
       return new StatementResult.Rows(
-              rows.columns(),
-              rows.withTime(),
-              new WatchedBlocks(rows.blocks(), onFailure),
-              rows.note())
-          .withNote(parsed.note());
+          rows.columns(),
+          rows.withTime(),
+          new WatchedBlocks(rows.blocks(), onFailure),
+          rows.note());
     } catch (StatusException e) {
       onFailure.accept(e);
       throw e;

@@ -52,7 +52,6 @@ import io.sluice.datanode.write.DefaultStorage;
 import io.sluice.datanode.write.InferredTypes;
 import io.sluice.datanode.write.PointWriter;
 import io.sluice.datanode.write.WriteOutcome;
-import io.sluice.sql.ParsedStatement;
 import io.sluice.sql.SqlParser;
 import io.sluice.sql.refusal.SqlException;
 import io.sluice.sql.statement.ClusterStatement;
@@ -280,8 +279,7 @@ public final class StatementExecutor {
    * @throws StatusException with the code and text for the client
    */
   public StatementResult execute(String sql, StatementContext context) throws StatusException {
-    ParsedStatement parsed = parse(sql, context);
-    return execute(sql, parsed.statement(), context).withNote(parsed.note());
+    return execute(sql, parse(sql, context), context);
   }
 
   /**
@@ -425,7 +423,7 @@ public final class StatementExecutor {
     PointWriter writer = null;
     for (String sql : sqls) {
       try {
-        Statement statement = parse(sql, context).statement();
+        Statement statement = parse(sql, context);
         if (statement instanceof Insert insert) {
           writer =
               views.allowed(context.account(), StatementNeeds.of(insert, context.user())).writer();
@@ -494,12 +492,12 @@ public final class StatementExecutor {
   }
 
   /** Parses a statement in the session's time zone. */
-  public ParsedStatement parse(String sql, StatementContext context) throws StatusException {
+  public Statement parse(String sql, StatementContext context) throws StatusException {
     if (sql == null) {
       throw new StatusException(StatusCode.SQL_PARSE_ERROR, "there is no statement");
     }
     try {
-      return SqlParser.read(sql, new TimeBase(context.zone(), regions.precision()), clock.now());
+      return SqlParser.parse(sql, new TimeBase(context.zone(), regions.precision()), clock.now());
     } catch (SqlException e) {
       throw new StatusException(e.code(), e.getMessage(), e);
     }

@@ -89,7 +89,7 @@ class StartedRunsTest {
         .containsExactly(
             new ContinuousQueryInfo(
                 "hourly",
-                "create cq hourly begin select sum(n) into root.c.a(n) from root.p.a"
+                "/* 0.7.0 */\ncreate cq hourly begin select sum(n) into root.c.a(n) from root.p.a"
                     + " group by (1h) end",
                 "Z",
                 "root",

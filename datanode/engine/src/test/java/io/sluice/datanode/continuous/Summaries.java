@@ -14,6 +14,7 @@ import io.sluice.common.time.WallClock;
 import io.sluice.datanode.engine.Engine;
 import io.sluice.datanode.loopback.InProcessCluster;
 import io.sluice.datanode.loopback.RegionNode;
+import io.sluice.datanode.query.into.StoredQueries;
 import io.sluice.datanode.result.ResultColumn;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.routing.RegionAccess;
@@ -248,7 +249,7 @@ final class Summaries implements AutoCloseable {
           new ContinuousQueryRun(
                   "q",
                   1,
-                  statement,
+                  StoredQueries.store(statement),
                   "Z",
                   "root",
                   dueMs - definition.startOffsetMs(),

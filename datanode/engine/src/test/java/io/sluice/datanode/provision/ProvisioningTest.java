@@ -5,15 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.provision.ProvisioningScript.Step;
 import io.sluice.datanode.result.StatementResult;
+import io.sluice.sql.SqlParser;
 import io.sluice.sql.statement.PipeSinkStatement;
 import io.sluice.sql.statement.PipeStatement;
 import io.sluice.sql.statement.Statement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -127,6 +131,22 @@ class ProvisioningTest {
     run(SCRIPT);
     assertThat(created).hasSize(3);
     assertThat(pending("${UNSET} is no longer read")).isEmpty();
+  }
+
+  @Test
+  void aScriptThatVersion060HasBegunKeepsItsTimes() throws Exception {
+    String pipe = "CREATE PIPE p TO s FROM (SELECT ** FROM root WHERE time >= 2026-01-01 - %s);";
+    assertThatThrownBy(() -> pending(pipe.formatted("6M"))).hasMessageContaining("6mo");
+
+    new ProvisioningProgress(ProvisioningProgress.State.RUNNING, 0, 0)
+        .write(folder.resolve("progress"));
+    run(pipe.formatted("6M"));
+    assertThat(created)
+        .containsExactly(
+            SqlParser.parse(
+                pipe.formatted("6m"),
+                new TimeBase(ZoneId.systemDefault(), TimePrecision.MILLISECOND),
+                Instant.EPOCH));
   }
 
   @Test

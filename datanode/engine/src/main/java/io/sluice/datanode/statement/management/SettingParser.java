@@ -13,13 +13,14 @@ import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.WallClock;
 import io.sluice.common.ttl.DatabaseTtl;
 import io.sluice.datanode.query.into.Footprint;
+import io.sluice.datanode.query.into.StoredQueries;
 import io.sluice.datanode.statement.pipe.ManagedSettings;
 import io.sluice.sql.SqlParser;
-import io.sluice.sql.builder.MisleadingTimes;
 import io.sluice.sql.refusal.SqlException;
 import io.sluice.sql.statement.ContinuousQueryStatement;
 import io.sluice.sql.statement.Statement;
 import io.sluice.sql.statement.TtlStatement;
+import io.sluice.sql.time.DurationText;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,9 +29,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Parses settings. The receiver does that to reject mistakes early, and each sender does it again.
@@ -95,38 +96,23 @@ public record SettingParser(
   }
 
   /** Returns a value without its comment lines and without a byte order mark. */
-  private static String content(Directive.Setting setting) {
-    return setting
-        .value()
+  public static String content(String value) {
+    return value
         .lines()
         .map(InvisibleCharacters::strip)
         .filter(line -> !line.startsWith("--"))
         .collect(Collectors.joining("\n"));
   }
 
-  /** Returns the note on a misleading time in a setting, or an empty string. */
-  static String noteOn(Directive.Setting setting) {
-    try {
-      Stream<String> notes = Stream.empty();
-      if (setting.attribute().equals(ManagedKind.TTL.key())) {
-        notes =
-            entries(setting).stream()
-                .flatMap(entry -> MisleadingTimes.ofDuration(durationOf(entry)).stream());
-      } else if (setting.attribute().equals(ManagedKind.CONTINUOUS_QUERIES.key())) {
-        notes = SqlParser.split(content(setting)).stream().map(SqlParser::noteOn);
-      }
-      return notes
-          .filter(note -> !note.isEmpty())
-          .findFirst()
-          .map(note -> "Attribute " + setting.attribute() + ": " + note)
-          .orElse("");
-    } catch (SqlException | IllegalArgumentException reportedByParse) {
-      return "";
-    }
+  /** Returns why a new TTL setting is ambiguous. A stored one keeps its meaning. */
+  static Optional<String> ambiguity(Directive.Setting ttls) {
+    return entries(ttls).stream()
+        .flatMap(entry -> DurationText.ambiguity(durationOf(entry)).stream())
+        .findFirst();
   }
 
   private static List<String> entries(Directive.Setting ttls) {
-    return PatternList.split(content(ttls).replaceAll(",?\n+", ","), ENTRIES_MAX);
+    return PatternList.split(content(ttls.value()).replaceAll(",?\n+", ","), ENTRIES_MAX);
   }
 
   private static String durationOf(String entry) {
@@ -188,7 +174,7 @@ public record SettingParser(
   private ParsedSetting queries(Directive.Setting setting) throws SqlException, StatusException {
     Map<String, ContinuousQueryStatement.Create> byName = new LinkedHashMap<>();
     List<PathPattern> paths = new ArrayList<>();
-    for (String sql : SqlParser.split(content(setting))) {
+    for (String sql : SqlParser.split(StoredQueries.read(content(setting.value())))) {
       ContinuousQueryStatement.Create query = query(sql, byName.size() + 1);
       if (byName.put(query.name(), query) != null) {
         throw new IllegalArgumentException("two queries have the name " + query.name() + ".");

@@ -9,17 +9,18 @@ import io.sluice.common.rpc.RunningSettingsResp;
 import io.sluice.common.rpc.SettingVersionInfo;
 import io.sluice.common.rpc.SettingVersionsResp;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.ManagedKind;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.ManagementBytes;
 import io.sluice.common.sync.manage.ReceivedSetting;
 import io.sluice.common.time.ShownTime;
 import io.sluice.common.value.Fields;
 import io.sluice.datanode.membership.RemoteFailure;
+import io.sluice.datanode.query.into.StoredQueries;
 import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.sql.statement.Slice;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.List;
 import org.apache.tsfile.enums.TSDataType;
 
@@ -37,22 +38,20 @@ record SettingRows(ZoneId zone) {
             .text("Senders", "Pipe", "Attribute", "Value", "User", "Time")
             .columns(TSDataType.INT64, "Version", "EndedBy")
             .text("KnownAt");
-    List<Directive.Setting> settings = new ArrayList<>();
     for (DirectivesInfo stored : answer.getDirectives()) {
       Directive.Setting setting = settingOf(stored);
-      settings.add(setting);
       table.row(
           stored.getSenders(),
           ManagementRows.orNull(stored.getPipe()),
           setting.attribute(),
-          setting.value(),
+          shown(setting.attribute(), setting.value()),
           setting.user(),
           ShownTime.of(setting.id(), zone),
           stored.isSetVersion() ? stored.getVersion() : null,
           stored.isSetEndedBy() ? stored.getEndedBy() : null,
           stored.isSetKnownAtMs() ? ShownTime.of(stored.getKnownAtMs(), zone) : null);
     }
-    return table.result().withNote(noteOn(settings));
+    return table.result();
   }
 
   StatementResult versions(SettingVersionsResp answer, Slice slice) throws StatusException {
@@ -71,7 +70,7 @@ record SettingRows(ZoneId zone) {
           row.getSenders(),
           ManagementRows.orNull(row.getPipe()),
           ManagementRows.orNull(row.getAttribute()),
-          row.getValue(),
+          shown(row.getAttribute(), row.getValue()),
           row.isSetEndedBy() ? row.getEndedBy() : null);
     }
     return table.slice(slice.limit(), slice.offset()).result();
@@ -89,7 +88,7 @@ record SettingRows(ZoneId zone) {
           ManagementRows.orNull(row.getPipe().getClusterName()),
           row.getPipe().getName(),
           row.getAttribute(),
-          row.getValue(),
+          shown(row.getAttribute(), row.getValue()),
           row.getState(),
           row.isSetVersion() ? row.getVersion() : null,
           row.isSetStoredVersion() ? row.getStoredVersion() : null,
@@ -102,27 +101,24 @@ record SettingRows(ZoneId zone) {
 
   StatementResult received(Catalog catalog) {
     ResultTable table = new ResultTable().text("PipeSink", "Attribute", "Value", "User", "Time");
-    List<Directive.Setting> settings = new ArrayList<>();
     for (ReceivedSettingInfo info :
         catalog.isSetReceived() ? catalog.getReceived() : List.<ReceivedSettingInfo>of()) {
       ReceivedSetting received = Fields.decode(info.getSetting(), ReceivedSetting::read);
       Directive.Setting setting = received.setting();
-      settings.add(setting);
       table.row(
           received.sink(),
           setting.attribute(),
-          setting.value(),
+          shown(setting.attribute(), setting.value()),
           setting.user(),
           ShownTime.of(setting.id(), zone));
     }
-    return table.result().withNote(noteOn(settings));
+    return table.result();
   }
 
-  static String noteOn(List<Directive.Setting> settings) {
-    return settings.stream()
-        .map(SettingParser::noteOn)
-        .filter(note -> !note.isEmpty())
-        .findFirst()
-        .orElse("");
+  /** Returns a value, which may be null, as a user would set it today. */
+  private static String shown(String attribute, String value) {
+    return value != null && ManagedKind.CONTINUOUS_QUERIES.key().equals(attribute)
+        ? StoredQueries.read(value)
+        : value;
   }
 }

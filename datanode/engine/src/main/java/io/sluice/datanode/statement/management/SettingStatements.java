@@ -17,15 +17,19 @@ import io.sluice.common.value.Fields;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;
 import io.sluice.datanode.query.FunctionNames;
+import io.sluice.datanode.query.into.RunBorders;
+import io.sluice.datanode.query.into.StoredQueries;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.statement.pipe.ManagedSettings;
+import io.sluice.sql.expression.Attribute;
 import io.sluice.sql.statement.ManagementStatement;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -60,9 +64,7 @@ record SettingStatements(
         settings.stream()
             .map(one -> one.text(regions.precision()))
             .collect(Collectors.joining(",")));
-    return ManagementRows.altered(answer)
-        .withNote(SettingRows.noteOn(settings))
-        .withNote(noteOnFunctions(parsed));
+    return ManagementRows.altered(answer).withNote(noteOnFunctions(parsed));
   }
 
   StatementResult explain(ManagementStatement.Set set) throws StatusException {
@@ -160,20 +162,45 @@ record SettingStatements(
   }
 
   private List<ParsedSetting> parse(ManagementStatement.Set set) throws StatusException {
-    List<Directive.Setting> settings = new ArrayList<>();
+    List<Attribute> stored = new ArrayList<>();
     ManagedSettings.validate(set.attributes())
+        .forEach((name, value) -> stored.add(storedForm(name, value)));
+    List<Directive.Setting> settings = new ArrayList<>();
+    // A sender applies the limit of the length to the stored form.
+    ManagedSettings.validate(stored)
         .forEach((name, value) -> settings.add(new Directive.Setting(0, user, name, value)));
     rejectDocumentsIf(
         !set.pipe().isEmpty() || settings.stream().anyMatch(Directive.Setting::isAddress),
         settings.stream().map(Directive.Setting::attribute));
-    for (Directive.Setting setting : settings) {
-      String mistake =
-          setting.attribute().equals(ManagedKind.TTL.key()) ? SettingParser.noteOn(setting) : "";
-      if (!mistake.isEmpty()) {
-        throw new StatusException(StatusCode.PIPESINK_ERROR, mistake);
+    List<ParsedSetting> parsed = parser.parse(settings);
+    for (ParsedSetting one : parsed) {
+      Optional<String> mistake = mistakeIn(one);
+      if (mistake.isPresent()) {
+        throw new StatusException(
+            StatusCode.PIPESINK_ERROR,
+            "Attribute " + one.setting().attribute() + " is invalid: " + mistake.get());
       }
     }
-    return parser.parse(settings);
+    return parsed;
+  }
+
+  private static Attribute storedForm(String name, String value) {
+    boolean ofQueries = name.equals(ManagedKind.CONTINUOUS_QUERIES.key());
+    return new Attribute(name, ofQueries ? StoredQueries.store(value) : value);
+  }
+
+  /** Finds the mistakes that only a new value is rejected for, so that stored ones keep working. */
+  private Optional<String> mistakeIn(ParsedSetting parsed) {
+    if (parsed.setting().attribute().equals(ManagedKind.TTL.key())) {
+      return SettingParser.ambiguity(parsed.setting());
+    }
+    return parsed.queries().stream()
+        .flatMap(
+            query ->
+                RunBorders.falsePeriods(query, regions.precision())
+                    .map(cause -> "query " + query.name() + ": " + cause)
+                    .stream())
+        .findFirst();
   }
 
   private static void rejectDocumentsIf(boolean concernsPipe, Stream<String> attributes)

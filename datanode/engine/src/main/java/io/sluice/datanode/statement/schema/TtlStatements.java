@@ -23,8 +23,6 @@ public final class TtlStatements {
   /** The value that UNSET TTL sends to a ConfigNode. */
   private static final long NO_TTL = 0;
 
-  private static final long MINUTE_MS = 60_000;
-
   private final ClusterRegions regions;
   private final ConfigNodeClient configNode;
 
@@ -100,23 +98,7 @@ public final class TtlStatements {
         });
     ResultTable table = new ResultTable().text("Database").columns(TSDataType.INT64, "TTL");
     ttls.forEach((path, ttlMs) -> table.row(path, ttlMs == DatabaseTtl.FOREVER ? null : ttlMs));
-    return table.result().withNote(noteOnMinutes(ttls));
-  }
-
-  /** Earlier versions accepted 6M for six minutes. The spelling is not stored. */
-  private static String noteOnMinutes(Map<String, Long> ttls) {
-    return ttls.entrySet().stream()
-        .filter(
-            ttl ->
-                ttl.getValue() > 0
-                    && ttl.getValue() < 60 * MINUTE_MS
-                    && ttl.getValue() % MINUTE_MS == 0)
-        .findFirst()
-        .map(
-            ttl ->
-                "The TTL of %1$s is %2$d minute(s). If it was set as %2$dM to mean months, set it to %2$dmo."
-                    .formatted(ttl.getKey(), ttl.getValue() / MINUTE_MS))
-        .orElse("");
+    return table.result();
   }
 
   static TtlRules rulesOf(Catalog catalog) {

@@ -89,17 +89,16 @@ class SettingParserTest {
     assertThat(
             parse("continuous_queries", "\uFEFF-- it's one\r\n" + query + ";\r\n").get(0).queries())
         .extracting(ContinuousQueryStatement.Create::text)
-        .containsExactly(query);
+        .containsExactly(query.replace(" WHERE", " RAW WHERE"));
     assertThat(verdict("continuous_queries", query + "; DROP DATABASE root.a"))
         .contains("statement 2 is not CREATE");
     assertThat(verdict("continuous_queries", query + ";" + query)).contains("two queries");
   }
 
   @Test
-  void aStoredCapitalMKeepsItsMeaningAndGetsANote() throws StatusException {
+  void aStoredCapitalMKeepsItsMeaning() throws StatusException {
     ParsedSetting stored = parse("ttl", "root.6M.** 1M30s").get(0);
     assertThat(stored.ttlRules()).containsEntry("root.6M.**", 90_000L);
-    assertThat(SettingParser.noteOn(stored.setting())).contains("1mo30s");
   }
 
   @Test

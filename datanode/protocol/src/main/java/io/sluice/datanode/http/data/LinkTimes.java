@@ -26,7 +26,6 @@ import java.util.stream.Stream;
 
 /** Reads the times and durations among the parameters of a link. */
 final class LinkTimes {
-  /** Only lower case is accepted, because SQL would read {@code 6M} as six minutes. */
   private static final Pattern DURATION = Pattern.compile("[0-9a-z]++");
 
   private static final Pattern RELATIVE = Pattern.compile("now|(?:now)?-(" + DURATION + ")");

@@ -7,7 +7,6 @@ import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.thread.Backoff;
-import io.sluice.common.time.DurationSyntax;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
@@ -26,7 +25,6 @@ import io.sluice.sql.time.DurationText;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -140,13 +138,9 @@ public final class TrendApi {
     if (text.equals("true")) {
       return reporting -> Hold.UNLIMITED;
     }
-    OptionalLong duration =
-        DurationSyntax.CAPITAL_M.matcher(text).find()
-            ? OptionalLong.empty()
-            : DurationText.fixedTicks(text, precision);
     long ticks =
-        duration.orElseThrow(
-            () -> JsonFields.invalid("hold", "auto, true, or a duration such as 10m"));
+        DurationText.fixedTicks(text, precision)
+            .orElseThrow(() -> JsonFields.invalid("hold", "auto, true, or a duration such as 10m"));
     return reporting -> ticks;
   }
 }

@@ -22,6 +22,10 @@ const UNIT_MS = { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
  * @returns {import("../ui/chart.js").Interval | null} null if the text is not a range
  */
 export function parseTypedRange(text, now) {
+  if (/\dM\b/.test(text)) {
+    // In lower case, six months would become six minutes.
+    return null;
+  }
   const [start = "", end, ...rest] = text
     .trim()
     .toLowerCase()

@@ -1,0 +1,56 @@
+package io.sluice.confignode;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.common.config.BackupParameters;
+import io.sluice.common.continuous.QueryReview;
+import io.sluice.common.sync.manage.Directive;
+import io.sluice.common.time.TimePrecision;
+import io.sluice.confignode.core.metadata.ClusterImage;
+import io.sluice.confignode.core.metadata.MetadataRecord;
+import io.sluice.confignode.core.metadata.SenderScope;
+import io.sluice.confignode.core.metadata.StoredDirective;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class UpgradeReviewTest {
+  private static MetadataRecord setting(long id, String senders, String attribute, String value) {
+    return new MetadataRecord.DirectiveSet(
+        new StoredDirective(
+            new SenderScope(senders, ""), new Directive.Setting(id, "ann", attribute, value)));
+  }
+
+  private static List<String> linesAt(int level) {
+    ClusterImage image =
+        ClusterImage.EMPTY.replay(
+            List.of(
+                new MetadataRecord.FeatureLevelSet(level),
+                setting(1, "site1", "continuous_queries", "means"),
+                setting(2, "site2", "continuous_queries", "means"),
+                setting(3, "site1", "selection", "root.*.line.**"),
+                setting(4, "site2", "selection", "root.plant.pump*.**")));
+    QueryReview everything = (stored, _) -> List.of(new QueryReview.Finding(stored, "Reason."));
+    return new UpgradeReview(image, everything, TimePrecision.MILLISECOND).lines();
+  }
+
+  @Test
+  void eachValueForSendersIsListedOnceUntilTheUpgrade() {
+    assertThat(linesAt(6))
+        .satisfiesExactly(
+            line ->
+                assertThat(line)
+                    .isEqualTo("continuous query means of the senders 'site1' and others: Reason."),
+            line ->
+                assertThat(line)
+                    .startsWith("selection of the senders 'site2': The wildcard pump*"));
+    assertThat(linesAt(7)).isEmpty();
+  }
+
+  @Test
+  void anIntervalWithACapitalMIsListed() {
+    assertThat(UpgradeReview.ofIntervals(one -> one == BackupParameters.INTERVAL ? "1h" : "1M"))
+        .singleElement()
+        .asString()
+        .startsWith("parameter backup_check_interval: The unit M in 1M means minutes.");
+  }
+}
