@@ -48,7 +48,8 @@ class UpgradeReviewTest {
 
   @Test
   void anIntervalWithACapitalMIsListed() {
-    assertThat(UpgradeReview.ofIntervals(one -> one == BackupParameters.INTERVAL ? "1h" : "1M"))
+    assertThat(
+            UpgradeReview.ofIntervals(one -> one.equals(BackupParameters.INTERVAL) ? "1h" : "1M"))
         .singleElement()
         .asString()
         .startsWith("parameter backup_check_interval: The unit M in 1M means minutes.");
