@@ -1,11 +1,12 @@
 package io.sluice.datanode.continuous;
 
 import io.sluice.common.continuous.QueryReview;
-import io.sluice.common.path.PathPattern;
 import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.query.Paths;
+import io.sluice.datanode.query.Term;
 import io.sluice.datanode.query.into.RunBorders;
+import io.sluice.datanode.query.mistake.QueryCheck;
 import io.sluice.datanode.query.scalar.ScalarFunctions;
 import io.sluice.datanode.statement.management.SettingParser;
 import io.sluice.sql.FormerDialect;
@@ -73,18 +74,15 @@ public final class FormerQueryReview implements QueryReview {
   private static List<String> ofMeaning(Select query) {
     List<String> texts = new ArrayList<>();
     if (!query.hasHold()) {
-      if (RunBorders.functions(query).anyMatch(WEIGHTED::contains) || combinesSeries(query)) {
+      if (RunBorders.functions(query).anyMatch(WEIGHTED::contains)
+          || Term.allOf(query).anyMatch(Term::hasSeveralPaths)) {
         texts.add(
             "It averages, integrates or combines stored points, and will continue to with the clause RAW. If its series are sent on change, create it again after the upgrade, without RAW and with a new target.");
       }
-      if (Paths.in(query.where()).anyMatch(path -> matchesSeveral(path, query))) {
-        texts.add(
-            "Its condition can match several series, and must then hold for all of them. To apply it to each device, create the query again with HOLD or ALIGN BY DEVICE.");
-      }
-      if (query.columns().stream().anyMatch(column -> isProduct(column.value(), query))) {
-        texts.add(
-            "It combines each series of one pattern with every series of another. To combine those of the same device, create the query again with HOLD or ALIGN BY DEVICE.");
-      }
+      QueryCheck.wildcardsOf(query)
+          .ifPresent(
+              mistake ->
+                  texts.add("It keeps running, but a new one would be rejected. " + mistake));
     }
     if (descends(query)
         && (query.fill() instanceof Fill.Previous
@@ -103,27 +101,6 @@ public final class FormerQueryReview implements QueryReview {
                 .toList())
         .ifPresent(texts::add);
     return texts;
-  }
-
-  private static boolean combinesSeries(Select query) {
-    return query.columns().stream()
-        .anyMatch(
-            column ->
-                Stream.concat(Paths.in(column.value()), Paths.in(query.where())).distinct().count()
-                    > 1);
-  }
-
-  private static boolean isProduct(Expression column, Select query) {
-    return Paths.in(column).filter(path -> matchesSeveral(path, query)).count() > 1;
-  }
-
-  /** With ALIGN BY DEVICE, the paths of FROM are evaluated separately. */
-  private static boolean matchesSeveral(Expression.Path path, Select query) {
-    List<PathPattern> patterns =
-        query.byDevice()
-            ? List.of(PathPattern.of(path.nodes()))
-            : Paths.patterns(query.prefixes(), path);
-    return patterns.size() > 1 || patterns.get(0).hasWildcard();
   }
 
   private static boolean descends(Select query) {

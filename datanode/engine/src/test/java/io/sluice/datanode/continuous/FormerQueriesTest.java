@@ -94,8 +94,8 @@ class FormerQueriesTest {
           v                   | root.p.* WHERE v > 1 ALIGN BY DEVICE             |
           AVG(v)              | root.p.a GROUP BY (1h)                           | with the clause RAW
           max_value(a * b)    | root.p.a GROUP BY (1h)                           | with the clause RAW
-          v                   | root.p.* WHERE v > 1                             | Its condition
-          a * b               | root.p.a, root.p.b                               | RAW;every series of another
+          v                   | root.p.* WHERE v > 1                             | can match several
+          a * b               | root.p.a, root.p.b                               | RAW;of every device
           v                   | root.p.a ORDER BY 1                              | constant in its ORDER BY
           diff(v)             | root.p.a ORDER BY TIME DESC                      | descending
           v                   | root.p.a FILL(PREVIOUS) ORDER BY TIME DESC       | descending

@@ -78,6 +78,7 @@ class MistakenQueriesTest {
           """
           select Temp from root.a.p1 where nothing > 1; SHOW TIMESERIES root.a.p1.**
           explain select Temp from root.a.p1 where nothing > 1; SHOW TIMESERIES root.a.p1.**
+          select Temp from root.a.p1 where root.a.line-b.Temp > 1; hyphen needs backquotes
           select avg(Temp) as t from root.a.p1 where t > 1; HAVING
           select Temp from root.a.p1 where *s > 1; with OR
           select Temp from root.a.* where *s > 1 align by device; with OR

@@ -19,6 +19,7 @@ import io.sluice.datanode.membership.RemoteFailure;
 import io.sluice.datanode.query.FunctionNames;
 import io.sluice.datanode.query.into.RunBorders;
 import io.sluice.datanode.query.into.StoredQueries;
+import io.sluice.datanode.query.mistake.QueryCheck;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.statement.pipe.ManagedSettings;
@@ -198,6 +199,7 @@ record SettingStatements(
         .flatMap(
             query ->
                 RunBorders.falsePeriods(query, regions.precision())
+                    .or(() -> QueryCheck.wildcardsOf(query.query().query()))
                     .map(cause -> "query " + query.name() + ": " + cause)
                     .stream())
         .findFirst();

@@ -2,7 +2,6 @@ package io.sluice.datanode.query.mistake;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.datanode.query.Paths;
-import io.sluice.datanode.query.Queries;
 import io.sluice.datanode.query.plan.SelectedSeries;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.statement.Select;
@@ -14,7 +13,7 @@ import java.util.stream.Stream;
  *
  * @param select with resolved calls
  */
-record CheckedQuery(Select select, boolean continuous, SelectedSeries series, Queries queries) {
+record CheckedQuery(Select select, boolean continuous, SelectedSeries series) {
   Stream<SelectedSeries.Found> seriesOf(Expression.Path path) {
     return seriesOf(select.prefixes(), path);
   }

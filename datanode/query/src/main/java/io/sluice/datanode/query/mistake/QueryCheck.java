@@ -44,8 +44,7 @@ public record QueryCheck(Queries queries, TimeBase timeBase, Instant now) {
       return queries.select(select, timeBase.zone());
     }
     SelectedSeries series = queries.seriesOf(select);
-    check(
-        new CheckedQuery(queries.resolved(select), /* continuous= */ false, series, queries), sql);
+    check(new CheckedQuery(queries.resolved(select), /* continuous= */ false, series), sql);
     return queries.select(select, series, timeBase.zone());
   }
 
@@ -60,6 +59,13 @@ public record QueryCheck(Queries queries, TimeBase timeBase, Instant now) {
     }
   }
 
+  /** Returns what is wrong with the wildcards of a continuous query, whichever series it finds. */
+  public static Optional<String> wildcardsOf(Select continuous) {
+    return new Wildcards(new CheckedQuery(continuous, /* continuous= */ true, SelectedSeries.NONE))
+        .check()
+        .map(mistake -> mistake.problem() + " " + mistake.advice());
+  }
+
   private void check(CheckedQuery query, String sql) throws StatusException {
     Optional<Mistake> mistake = mistakeIn(query);
     if (mistake.isPresent()) {
@@ -68,9 +74,9 @@ public record QueryCheck(Queries queries, TimeBase timeBase, Instant now) {
     }
   }
 
-  private static Optional<Mistake> mistakeIn(CheckedQuery query) throws StatusException {
+  private Optional<Mistake> mistakeIn(CheckedQuery query) throws StatusException {
     Optional<Mistake> mistake = new UnknownNames(query).check();
-    mistake = mistake.isPresent() ? mistake : new UnclearSampling(query).check();
+    mistake = mistake.isPresent() ? mistake : new UnclearSampling(query, queries).check();
     return mistake.or(new Wildcards(query)::check);
   }
 
@@ -147,10 +153,7 @@ public record QueryCheck(Queries queries, TimeBase timeBase, Instant now) {
     Select select = selectOf(statement);
     SelectedSeries series = queries.seriesOf(select);
     return new CheckedQuery(
-        queries.resolved(select),
-        statement instanceof ContinuousQueryStatement.Create,
-        series,
-        queries);
+        queries.resolved(select), statement instanceof ContinuousQueryStatement.Create, series);
   }
 
   private static Select selectOf(Statement statement) {

@@ -4,6 +4,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.value.Quality;
 import io.sluice.datanode.query.HoldRule;
 import io.sluice.datanode.query.Paths;
+import io.sluice.datanode.query.Queries;
 import io.sluice.datanode.query.Term;
 import io.sluice.datanode.query.aggregate.CountTime;
 import io.sluice.datanode.query.plan.AggregateCalls;
@@ -18,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds a query without HOLD and RAW for which the sampling does not tell what is meant. */
-record UnclearSampling(CheckedQuery query) {
+record UnclearSampling(CheckedQuery query, Queries queries) {
   private static final String ADVICE =
       "Add HOLD after FROM to let each value last until its next point, or RAW for the stored points.";
 
@@ -68,7 +69,7 @@ record UnclearSampling(CheckedQuery query) {
       return Optional.empty();
     }
     List<Long> points = PointCounts.of(query.series().regions(), all);
-    List<SeriesInfo> decided = query.queries().decided(all);
+    List<SeriesInfo> decided = queries.decided(all);
     for (int frequent = 0; frequent < own.size(); frequent++) {
       String interval = decided.get(frequent).sampling().intervalText();
       for (int rare = 0; rare < all.size() && interval != null; rare++) {

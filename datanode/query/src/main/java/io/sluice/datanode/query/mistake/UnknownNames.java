@@ -6,6 +6,7 @@ import io.sluice.datanode.query.Paths;
 import io.sluice.datanode.query.plan.SelectedSeries;
 import io.sluice.sql.QueryText;
 import io.sluice.sql.SqlParser;
+import io.sluice.sql.expression.ArithmeticOperator;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.expression.ExpressionText;
 import io.sluice.sql.statement.Select;
@@ -42,10 +43,22 @@ record UnknownNames(CheckedQuery query) {
             problem + (meant.isPresent() ? " Names are case-sensitive." : ""),
             "SHOW TIMESERIES "
                 + SqlParser.spelling(select.prefixes().get(0))
-                + ".** lists the names.",
+                + ".** lists the names."
+                + (isSubtracted(unknown.get())
+                    ? " In an expression, a name with a hyphen needs backquotes."
+                    : ""),
             meant.or(() -> asText(unknown.get())).stream()
                 .<UnaryOperator<QueryText>>map(other -> text -> text.withInWhere(name, other))
                 .toList()));
+  }
+
+  private boolean isSubtracted(Expression.Path path) {
+    return Expression.flatten(query.select().where())
+        .anyMatch(
+            part ->
+                part instanceof Expression.Arithmetic arithmetic
+                    && arithmetic.operator() == ArithmeticOperator.SUBTRACT
+                    && part.parts().contains(path));
   }
 
   /** With ALIGN BY DEVICE, the devices can be anywhere below the paths of FROM. */

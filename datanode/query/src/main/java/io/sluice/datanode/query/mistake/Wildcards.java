@@ -22,7 +22,7 @@ record Wildcards(CheckedQuery query) {
     boolean grouped = !select.groupBy().levels().isEmpty() || !select.groupBy().tags().isEmpty();
     Optional<Mistake> inHaving =
         grouped ? Optional.empty() : inCondition("HAVING", select.having());
-    if (query.series().isHeld()) {
+    if (select.hasHold() || query.series().isHeld()) {
       return inHaving;
     }
     return inCondition("WHERE", select.where())
@@ -88,13 +88,12 @@ record Wildcards(CheckedQuery query) {
 
   /** A continuous query also reads the devices that are created later. */
   private boolean hasSeveralDevices(Expression.Path path) {
-    if (query.continuous()
-        && Paths.patterns(query.select().prefixes(), path).stream()
-            .map(pattern -> pattern.nodes().subList(0, pattern.nodes().size() - 1))
-            .anyMatch(device -> PathPattern.of(device).hasWildcard())) {
-      return true;
+    if (!query.continuous()) {
+      return query.seriesOf(path).map(one -> one.series().device()).distinct().limit(2).count() > 1;
     }
-    return query.seriesOf(path).map(one -> one.series().device()).distinct().limit(2).count() > 1;
+    List<PathPattern> patterns = Paths.patterns(query.select().prefixes(), path);
+    return patterns.size() > 1
+        || patterns.get(0).prefix(patterns.get(0).nodes().size() - 1).hasWildcard();
   }
 
   /** ALIGN BY DEVICE and HOLD separate only the matches of FROM. */

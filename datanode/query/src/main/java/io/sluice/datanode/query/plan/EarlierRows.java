@@ -82,7 +82,7 @@ record EarlierRows(RowsWanted wanted, Scans scans, CalendarDuration within)
       } else if (wanted.where() == null && expression instanceof Expression.Series series) {
         plain.put(expression, scans.found(series));
       } else {
-        new ArgumentLookup(scans, expression, wanted.where(), /* onlyFinite= */ false)
+        new ArgumentLookup(scans, expression, wanted.where())
             .findRow(times, /* latest= */ true)
             .ifPresent(row -> rows.put(expression, row));
       }

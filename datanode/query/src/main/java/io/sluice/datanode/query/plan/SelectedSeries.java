@@ -29,6 +29,10 @@ public final class SelectedSeries {
   /** The heap for a column or an input of one: its plan, its description and its requests. */
   private static final int COLUMN_BYTES = 400;
 
+  /** No series, in no regions. */
+  public static final SelectedSeries NONE =
+      new SelectedSeries(null, List.of(), List.of(), null, /* held= */ false);
+
   private final ClusterRegions regions;
   private final List<PathPattern> asked;
   private final List<Found> all;
