@@ -84,6 +84,16 @@ public final class HeldPoints {
     return state;
   }
 
+  /** Returns whether a {@code @quality} above a series has a point up to a time. */
+  boolean hasSharedQuality(SeriesKey series, long time) throws IOException {
+    for (SeriesInfo shared : schema.above(series, Quality.SHARED).toList()) {
+      if (latest(shared.key(), time).isPresent()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Returns whether an {@code @online} above a series is false. */
   boolean isOffline(SeriesKey series, long time) throws IOException {
     for (SeriesInfo online : schema.above(series, Quality.ONLINE).toList()) {

@@ -64,7 +64,8 @@ public final class StartState {
     }
     Boundary state = source.at(series.key(), time);
     List<Write> writes = new ArrayList<>();
-    if (state.quality() != null) {
+    // This replaces the bad quality of an earlier state, which a shared one can also have caused.
+    if (state.quality() != null || source.hasSharedQuality(series.key(), time)) {
       writes.add(quality(time, Quality.GOOD));
     }
     if (state.qualityAt() != null) {
