@@ -46,7 +46,7 @@ class CounterRollupsTest {
     var series = new Series("meter", "total", type);
     NavigableMap<Long, Object> points = new TreeMap<>();
     for (long reading :
-        CounterModel.randomReadings(new Random(type.ordinal()), FILES * FILE_POINTS)) {
+        CounterModel.randomReadings(new Random(type.serialize()), FILES * FILE_POINTS)) {
       points.put(
           (long) points.size(),
           switch (type) {

@@ -1,23 +1,17 @@
 package io.sluice.datanode.catalog;
 
-import io.sluice.common.file.DurableFiles;
 import io.sluice.common.rpc.DataNodeLocation;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.datanode.membership.UnannouncedMark;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 
 /**
  * Makes a new DataNode known to the others before it creates a database. {@link PeerCatalogs} can
  * then reach every node that has created one, without a ConfigNode (ADR 37). Thread-safe.
- *
- * @param folder the node's system directory
  */
-public record NodeAnnouncement(Path folder, int selfId, CatalogCache cache, Call call) {
-  private static final String MARKER = "unannounced";
-
+public record NodeAnnouncement(UnannouncedMark mark, int selfId, CatalogCache cache, Call call) {
   /** How another DataNode has reacted. */
   public enum Answer {
     /** It is announced itself, and has this node in its catalog. */
@@ -31,12 +25,6 @@ public record NodeAnnouncement(Path folder, int selfId, CatalogCache cache, Call
   @FunctionalInterface
   public interface Call {
     Answer announce(DataNodeLocation node, long version);
-  }
-
-  /** Records that a node joins a cluster which has other DataNodes. */
-  public static void markNew(Path folder) throws IOException {
-    Files.createDirectories(folder);
-    DurableFiles.replace(folder.resolve(MARKER), new byte[0]);
   }
 
   /** Announces this node unless that is done, and returns whether it is announced. */
@@ -66,7 +54,7 @@ public record NodeAnnouncement(Path folder, int selfId, CatalogCache cache, Call
       }
     } catch (IOException e) {
       throw new StatusException(
-          StatusCode.INTERNAL_ERROR, "Cannot delete " + folder.resolve(MARKER) + ": " + e, e);
+          StatusCode.INTERNAL_ERROR, "Cannot delete " + mark.file() + ": " + e, e);
     }
   }
 
@@ -80,11 +68,11 @@ public record NodeAnnouncement(Path folder, int selfId, CatalogCache cache, Call
   }
 
   private boolean isAnnounced() {
-    return !Files.exists(folder.resolve(MARKER)) || olderNodes().isEmpty();
+    return !mark.isSet() || olderNodes().isEmpty();
   }
 
   private boolean markAnnounced() throws IOException {
-    Files.deleteIfExists(folder.resolve(MARKER));
+    mark.clear();
     return true;
   }
 

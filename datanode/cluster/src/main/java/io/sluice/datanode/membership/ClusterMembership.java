@@ -17,7 +17,6 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.thread.Backoff;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.WallClock;
-import io.sluice.datanode.catalog.NodeAnnouncement;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -115,7 +114,7 @@ public final class ClusterMembership {
     if (known.isEmpty()) {
       configuration.inherit(answer.getSettings());
       if (answer.getCatalog().getDataNodesSize() > 1) {
-        NodeAnnouncement.markNew(options.dataFolder());
+        new UnannouncedMark(options.dataFolder()).set();
       }
       file.write(now);
     }

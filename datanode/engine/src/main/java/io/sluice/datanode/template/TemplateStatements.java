@@ -7,9 +7,9 @@ import io.sluice.common.status.StatusException;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;
 import io.sluice.datanode.query.plan.SelectedSeries;
-import io.sluice.datanode.range.DeletionPatterns;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.routing.ClusterRegions;
+import io.sluice.datanode.routing.DeletionPatterns;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.datanode.template.TemplateIndex.Use;
 import io.sluice.sql.statement.SeriesStatement.Definition;
@@ -257,7 +257,10 @@ public final class TemplateStatements {
           StatusCode.TEMPLATE_NOT_ACTIVATED,
           "Target schema Template is not activated on any path matched by given path pattern");
     }
-    var deletion = new LogEntry.DeleteSeries(DeletionPatterns.forLog(regions, series, matching));
+    var deletion =
+        new LogEntry.DeleteSeries(
+            DeletionPatterns.forLog(
+                regions, series, matching.stream().map(SelectedSeries.Found::series)));
     List<CompletableFuture<ApplyResult>> removed =
         found.values().stream().map(region -> region.propose(deletion)).toList();
     List<ApplyResult> results = removed.stream().map(CompletableFuture::join).toList();

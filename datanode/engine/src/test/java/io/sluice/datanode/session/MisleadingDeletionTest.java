@@ -79,10 +79,8 @@ class MisleadingDeletionTest extends SessionFixture {
   }
 
   @Test
-  void aQueryHasItsNote() throws Exception {
-    insert("(2022, 1)");
-    var rows = (Cursor) execute(root, "SELECT s FROM root.a.d WHERE time = 2026-04");
-    assertThat(rows.note()).contains("2026-04-01");
-    assertThat(read(rows, 10)).containsExactly(1L);
+  void aQueryIsRejectedToo() {
+    assertThatThrownBy(() -> execute(root, "SELECT s FROM root.a.d WHERE time = 2026-04"))
+        .hasMessageContaining("2026-04-01");
   }
 }

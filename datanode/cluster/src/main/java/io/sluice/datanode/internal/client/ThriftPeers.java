@@ -23,6 +23,7 @@ import io.sluice.datanode.catalog.NodeAnnouncement;
 import io.sluice.datanode.catalog.PeerCatalogs;
 import io.sluice.datanode.internal.message.FileChunks;
 import io.sluice.datanode.membership.RemoteFailure;
+import io.sluice.datanode.membership.UnannouncedMark;
 import io.sluice.datanode.request.RegionMessages;
 import io.sluice.storage.region.RegionMember;
 import io.sluice.storage.region.replica.PeerReplicas;
@@ -230,7 +231,7 @@ public final class ThriftPeers implements PeerReplicas, AutoCloseable {
 
   /** Returns the announcement of this node, whose state is in its system directory. */
   public NodeAnnouncement announcement(Path folder) {
-    return new NodeAnnouncement(folder, selfId, catalog, this::announce);
+    return new NodeAnnouncement(new UnannouncedMark(folder), selfId, catalog, this::announce);
   }
 
   private NodeAnnouncement.Answer announce(DataNodeLocation node, long version) {

@@ -7,12 +7,12 @@ import io.sluice.common.sync.Route;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.plan.SamplingDecider;
 import io.sluice.datanode.query.plan.SelectedSeries;
-import io.sluice.datanode.range.DeletionPatterns;
 import io.sluice.datanode.range.RangeDeletion;
 import io.sluice.datanode.range.RegionEntries;
 import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.routing.ClusterRegions;
+import io.sluice.datanode.routing.DeletionPatterns;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.datanode.template.TemplatedSeries;
 import io.sluice.datanode.template.Templates;
@@ -253,7 +253,7 @@ public final class SchemaStatements {
                 .formatted(pattern));
       }
     }
-    List<PathPattern> logged = DeletionPatterns.forLog(regions, patterns, found);
+    List<PathPattern> logged = forLog(patterns, found);
     try {
       if (removed.size() == found.size()) {
         RegionEntries.proposeToAll(found, new LogEntry.DeleteSeries(logged));
@@ -285,15 +285,20 @@ public final class SchemaStatements {
       deletePlainly(patterns, times);
     } else {
       List<SelectedSeries.Found> found = deletable(patterns, times);
-      ranges.delete(found, DeletionPatterns.forLog(regions, patterns, found), times);
+      ranges.delete(found, forLog(patterns, found), times);
     }
   }
 
   /** Like {@link #deleteData}, for points that hold no value, such as results of windows. */
   public void deletePlainly(List<PathPattern> patterns, TimeRange times) throws StatusException {
     List<SelectedSeries.Found> found = deletable(patterns, times);
-    RegionEntries.proposeToAll(
-        found, new LogEntry.DeleteData(DeletionPatterns.forLog(regions, patterns, found), times));
+    RegionEntries.proposeToAll(found, new LogEntry.DeleteData(forLog(patterns, found), times));
+  }
+
+  private List<PathPattern> forLog(List<PathPattern> patterns, List<SelectedSeries.Found> found)
+      throws StatusException {
+    return DeletionPatterns.forLog(
+        regions, patterns, found.stream().map(SelectedSeries.Found::series));
   }
 
   private List<SelectedSeries.Found> deletable(List<PathPattern> patterns, TimeRange times)
