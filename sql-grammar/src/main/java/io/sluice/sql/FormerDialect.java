@@ -171,7 +171,7 @@ public final class FormerDialect {
         edits.add(new Edit(statement.start(keys.get(i)), statement.start(keys.get(i + 1)), ""));
       }
     }
-    return edits;
+    return List.copyOf(edits);
   }
 
   private static boolean isConstant(SqlGrammar.SortKeyContext key) {

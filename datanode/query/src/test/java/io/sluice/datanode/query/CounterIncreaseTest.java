@@ -48,6 +48,7 @@ class CounterIncreaseTest {
   }
 
   /** Returns the results, with 0 for null. */
+  @SuppressWarnings("AnnotateFormatMethod")
   private List<Double> results(String format, Object... arguments) throws StatusException {
     return cluster.rows(String.format(format, arguments)).stream()
         .map(row -> row.getLast() == null ? 0 : (Double) row.getLast() + 0.0)

@@ -76,10 +76,9 @@ record EarlierRows(RowsWanted wanted, Scans scans, CalendarDuration within)
     }
     TimeRange times = wanted.aggregated() ? range : limited(range);
     Map<Expression, SelectedSeries.Found> plain = new HashMap<>();
-    for (Expression expression : Set.copyOf(expressions)) {
-      if (!scans.has(expression) || !Scans.reads(expression)) {
-        continue;
-      } else if (wanted.where() == null && expression instanceof Expression.Series series) {
+    for (Expression expression :
+        expressions.stream().distinct().filter(scans::has).filter(Scans::reads).toList()) {
+      if (wanted.where() == null && expression instanceof Expression.Series series) {
         plain.put(expression, scans.found(series));
       } else {
         new ArgumentLookup(scans, expression, wanted.where())
