@@ -185,9 +185,7 @@ final class HeldClauses {
     } else if (Integrals.is(call) || name.equals("avg")) {
       return inCurve(call);
     } else if (SeriesFunctions.named(name) != null
-        || (ScalarFunctions.ofRows(name)
-            && ScalarFunctions.needsOtherRows(name)
-            && !AggregateCalls.in(call))) {
+        || (ScalarFunctions.comparesRows(name) && !AggregateCalls.in(call))) {
       return Optional.of(
           name
               + " relates stored points, and has no meaning with HOLD. Use RAW, or compare windows as in diff(avg(x)).");

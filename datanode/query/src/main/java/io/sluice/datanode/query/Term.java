@@ -3,7 +3,6 @@ package io.sluice.datanode.query;
 import io.sluice.datanode.query.aggregate.Integrals;
 import io.sluice.datanode.query.plan.AggregateCalls;
 import io.sluice.datanode.query.scalar.ScalarFunctions;
-import io.sluice.datanode.query.series.SeriesFunctions;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.statement.Fill;
 import io.sluice.sql.statement.GroupBy;
@@ -117,10 +116,7 @@ public record Term(Select select, Expression value) {
         .flatMap(Expression::flatten)
         .anyMatch(
             part ->
-                part instanceof Expression.Call call
-                    && (ScalarFunctions.ofRows(call.name())
-                        ? ScalarFunctions.needsOtherRows(call.name())
-                        : SeriesFunctions.named(call.name()) != null));
+                part instanceof Expression.Call call && ScalarFunctions.relatesPoints(call.name()));
   }
 
   /** Returns the name of a built-in aggregate in lower case, or else an empty text. */

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Queries without HOLD and RAW, on series of every kind of sampling. */
 class AutomaticHoldTest {
@@ -150,6 +151,21 @@ class AutomaticHoldTest {
     assertThat(both.stream().map(row -> row.subList(0, 2))).isEqualTo(held);
     assertThat(both.stream().map(row -> row.get(2)))
         .isEqualTo(stored.stream().map(row -> row.get(1)).toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"root.many", "root.many.plc"})
+  void aCollectorIsRecognizedAmongManyDevices(String level) throws StatusException {
+    for (int device = 0; device < 101; device++) {
+      cluster.execute(
+          "insert into root.many.plc.d%d(time, kw) values (0, 10), (4000, 40)".formatted(device));
+    }
+    String mean = "select avg(kw) from root.many.plc.* where time < 5000 group by level = 1";
+    cluster.check(mean, "25.0");
+
+    cluster.execute("insert into %s(time, @sequence) values (4999, 1)".formatted(level));
+
+    cluster.check(mean, "16.0");
   }
 
   @Test

@@ -3,7 +3,6 @@ package io.sluice.datanode.query.into;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.query.scalar.Difference;
 import io.sluice.datanode.query.scalar.ScalarFunctions;
-import io.sluice.datanode.query.series.SeriesFunctions;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.statement.CalendarDuration;
 import io.sluice.sql.statement.CalendarWindows;
@@ -156,7 +155,9 @@ public final class RunBorders {
             Stream.of(query.where(), query.having()),
             query.columns().stream().map(Select.Column::value))
         .flatMap(RunBorders::calls)
-        .filter(call -> readsOtherRows(call.name()) && !startsFromPreviousRow(call, query))
+        .filter(
+            call ->
+                ScalarFunctions.relatesPoints(call.name()) && !startsFromPreviousRow(call, query))
         .map(Expression.Call::name)
         .findFirst();
   }
@@ -172,11 +173,5 @@ public final class RunBorders {
     return Expression.flatten(expression)
         .filter(Expression.Call.class::isInstance)
         .map(Expression.Call.class::cast);
-  }
-
-  private static boolean readsOtherRows(String function) {
-    return ScalarFunctions.ofRows(function)
-        ? ScalarFunctions.needsOtherRows(function)
-        : SeriesFunctions.named(function) != null;
   }
 }

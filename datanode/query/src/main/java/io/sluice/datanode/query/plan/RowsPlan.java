@@ -171,9 +171,7 @@ public final class RowsPlan {
     return Expression.flatten(expression)
         .anyMatch(
             part ->
-                part instanceof Expression.Call call
-                    && ScalarFunctions.ofRows(call.name())
-                    && ScalarFunctions.needsOtherRows(call.name()));
+                part instanceof Expression.Call call && ScalarFunctions.comparesRows(call.name()));
   }
 
   private static boolean leavesOutEmptyRows(Expression column) {

@@ -2,9 +2,11 @@ package io.sluice.datanode.query.plan;
 
 import io.sluice.common.feature.Feature;
 import io.sluice.common.memory.Reservation;
+import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.Sampling;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.value.Quality;
 import io.sluice.datanode.query.expression.Order;
 import io.sluice.datanode.query.held.IntervalSample;
 import io.sluice.datanode.routing.ClusterRegions;
@@ -15,6 +17,7 @@ import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.read.RowBlocks;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.tsfile.read.common.block.TsBlock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +38,9 @@ import org.slf4j.LoggerFactory;
  */
 public record SamplingDecider(ClusterRegions regions) {
   private static final Logger LOG = LoggerFactory.getLogger(SamplingDecider.class);
+
+  /** For more devices, one search of their databases costs less than a lookup for each. */
+  private static final int DEVICES_MAX = 100;
 
   /** Returns the series in the same order, each with the sampling that now applies to it. */
   public List<SeriesInfo> decide(List<SelectedSeries.Found> series) throws StatusException {
@@ -56,6 +63,9 @@ public record SamplingDecider(ClusterRegions regions) {
     if (byDevice.isEmpty()) {
       return series.stream().map(SelectedSeries.Found::series).toList();
     }
+    if (byDevice.size() > DEVICES_MAX && !mayRecordGaps(byDevice.values())) {
+      byDevice.clear();
+    }
     // The series of a device share their @online and @sequence, without which none records gaps.
     var above = new GapSeries(regions, List.copyOf(byDevice.values()));
     byDevice.values().removeIf(one -> above.of(one).online().isEmpty());
@@ -63,6 +73,20 @@ public record SamplingDecider(ClusterRegions regions) {
         series,
         byDevice.isEmpty() ? above : new GapSeries(regions, series),
         one -> one.series().sampling().isOnChange());
+  }
+
+  /** Returns whether the database of any series has an {@code @online} or a {@code @sequence}. */
+  private boolean mayRecordGaps(Collection<SelectedSeries.Found> series) throws StatusException {
+    Map<String, List<PathPattern>> patterns = new HashMap<>();
+    for (SelectedSeries.Found one : series) {
+      patterns.computeIfAbsent(
+          one.database(),
+          name ->
+              Stream.of(PathPattern.parse(name), PathPattern.parse(name).child("**"))
+                  .flatMap(level -> Stream.of(Quality.ONLINE, Quality.SEQUENCE).map(level::child))
+                  .toList());
+    }
+    return !SelectedSeries.inDatabases(regions, patterns).isEmpty();
   }
 
   /** Like {@link #decide(List)}, but reads the points only of the {@code examined} series. */

@@ -106,6 +106,16 @@ public final class ScalarFunctions {
     return name.equalsIgnoreCase("diff") || leavesOutEmptyRows(name);
   }
 
+  /** Returns whether a built-in function of rows compares each value with an earlier one. */
+  public static boolean comparesRows(String name) {
+    return ofRows(name) && needsOtherRows(name);
+  }
+
+  /** Returns whether a built-in function depends on several points of a series. */
+  public static boolean relatesPoints(String name) {
+    return comparesRows(name) || SeriesFunctions.named(name) != null;
+  }
+
   /** Whether a function makes a value of each row. */
   public static boolean ofRows(String name) {
     return BY_NAME.containsKey(name.toLowerCase(Locale.ROOT));
