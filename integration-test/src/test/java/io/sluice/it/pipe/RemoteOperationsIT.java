@@ -71,6 +71,10 @@ class RemoteOperationsIT {
     awaitRunning("linger_ms", "0 CURRENT 3");
     assertThat(cloud.column("EXPLAIN ALTER SENDERS '*' REVERT TO VERSION 2", "Effect"))
         .containsExactly("CHANGED");
+    assertThat(cloud.column("EXPLAIN ALTER SENDERS '*' REVERT TO VERSION 2", "Planned"))
+        .singleElement()
+        .asString()
+        .contains(EXCEPTION, "linger_ms='1400'");
     assertThat(cloud.column("ALTER SENDERS '*' REVERT TO VERSION 2", "Version"))
         .containsExactly("4");
     awaitRunning("mqtt_rules", EXCEPTION + " CURRENT 4");

@@ -102,11 +102,13 @@ public record ManagementImage(
     List<StoredDirective> replaced = new ArrayList<>();
     for (FormerSetting one : past.former().values()) {
       List<?> place = List.of(one.stored().attribute(), one.stored().scope().withLaterSenders());
+      // The version has ended the setting of a cluster ID because of that sender's name.
+      boolean byId = one.stored().scope().isClusterId();
       if (!one.wasFound()
           && byVersion
               .getOrDefault(List.of(one.stored().attribute(), one.endedBy()), List.of())
               .stream()
-              .anyMatch(wider -> wider.includes(one.stored().scope()))
+              .anyMatch(wider -> byId || wider.includes(one.stored().scope()))
           && !present.contains(place)
           && resets.getOrDefault(place, 0L) < one.endedBy()) {
         replaced.add(one.stored());

@@ -61,6 +61,17 @@ public final class KnownEdges {
         .toList();
   }
 
+  /** Returns a scope, and for the cluster ID of a known sender also the same scope by name. */
+  Stream<SenderScope> spellings(SenderScope scope) {
+    return Stream.of(scope, new SenderScope(nameOf(scope), scope.pipe(), scope.knownAtMs()))
+        .distinct();
+  }
+
+  /** Returns whether one scope includes another, which may name a known sender by its ID. */
+  boolean includes(SenderScope wider, SenderScope other) {
+    return spellings(other).anyMatch(wider::includes);
+  }
+
   /** Returns the other pipes of a sender's cluster. */
   Stream<Edge> siblings(Edge edge) {
     return byNameOrId.get(edge.profile().clusterId().toString()).stream()

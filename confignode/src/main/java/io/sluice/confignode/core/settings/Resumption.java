@@ -65,12 +65,13 @@ final class Resumption {
                 one ->
                     !one.wasFound()
                         && !resets.contains(one.endedBy())
-                        && scope.includes(one.stored().scope()))
+                        && edges.includes(scope, one.stored().scope()))
             .filter(
                 one ->
                     running.contains(one.stored())
-                        || ineffective
-                            .covering(one.stored().scope())
+                        || edges
+                            .spellings(one.stored().scope())
+                            .flatMap(ineffective::covering)
                             .anyMatch(by -> wasExceptionTo(one, by)))
             .map(FormerSetting::stored)
             .collect(
@@ -105,6 +106,6 @@ final class Resumption {
         .noneMatch(
             one ->
                 one.directive().id() > setting.directive().id()
-                    && one.scope().includes(setting.scope()));
+                    && edges.includes(one.scope(), setting.scope()));
   }
 }

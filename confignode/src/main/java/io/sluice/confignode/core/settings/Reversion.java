@@ -111,9 +111,11 @@ final class Reversion {
             || (one.endedBy() > statement.target() && one.endedBy() != NOT_ENDED));
   }
 
-  private static List<SenderScope> widest(List<SenderScope> scopes) {
+  private List<SenderScope> widest(List<SenderScope> scopes) {
     var all = new ScopeSet(scopes);
-    return scopes.stream().filter(scope -> all.covering(scope).allMatch(scope::includes)).toList();
+    return scopes.stream()
+        .filter(scope -> edges.spellings(scope).flatMap(all::covering).allMatch(scope::includes))
+        .toList();
   }
 
   /**
@@ -140,7 +142,7 @@ final class Reversion {
           for (SenderScope scope : edges.common(earlier, part)) {
             values.remove(scope);
             if (scope.isPattern()) {
-              values.keySet().removeIf(scope::includes);
+              values.keySet().removeIf(other -> edges.includes(scope, other));
             }
             values.put(scope, new Assignment(scope, attribute, one.stored().setting().value()));
           }

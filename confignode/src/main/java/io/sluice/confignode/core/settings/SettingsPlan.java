@@ -7,6 +7,7 @@ import io.sluice.common.sync.manage.Directive;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ManagementImage;
 import io.sluice.confignode.core.metadata.MetadataRecord;
+import io.sluice.confignode.core.metadata.NameLists;
 import io.sluice.confignode.core.metadata.SenderScope;
 import io.sluice.confignode.core.metadata.SettingsVersion;
 import io.sluice.confignode.core.metadata.StoredDirective;
@@ -41,6 +42,7 @@ public final class SettingsPlan {
 
   /** Stores values, which are given in the order of the version's attributes. */
   public List<MetadataRecord> set(List<String> values) throws StatusException {
+    NameLists.reject(version.scope().senders(), image);
     for (int i = 0; i < values.size(); i++) {
       add(new Assignment(version.scope(), version.attributes().get(i), values.get(i)), 0);
     }
@@ -82,7 +84,11 @@ public final class SettingsPlan {
               .filter(
                   one ->
                       one.attribute().equals(attribute)
-                          && replaced.covering(one.scope()).findAny().isPresent())
+                          && edges
+                              .spellings(one.scope())
+                              .flatMap(replaced::covering)
+                              .findAny()
+                              .isPresent())
               .forEach(this::end);
         });
     if (versioned) {

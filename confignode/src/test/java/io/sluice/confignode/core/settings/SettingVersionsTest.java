@@ -10,6 +10,7 @@ import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.Outcomes;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.SenderScope;
+import io.sluice.confignode.core.metadata.StoredDirective;
 import io.sluice.confignode.core.settings.SimulatedFleet.Site;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,6 +80,51 @@ class SettingVersionsTest {
     fleet.join("site4");
     fleet.join("site9");
     assertThat(fleet.values(RULES)).containsExactly("press", "oven", "usual", "usual", "planned");
+  }
+
+  @Test
+  void anExceptionForAClusterIdIsReplacedAndReturnsLikeOneForAName() throws StatusException {
+    String id = site2.profile.clusterId().toString();
+    fleet.set("site*", RULES, "usual");
+    fleet.set(id, RULES, "oven");
+    fleet.set("other*", RULES, "unrelated");
+    assertThat(fleet.image.management().replacedExceptions()).isEmpty();
+
+    fleet.set("site*", RULES, "debug");
+    assertThat(scopes(fleet.image.management().settings())).containsExactly("other*", "site*");
+    assertThat(scopes(fleet.image.management().replacedExceptions())).containsExactly(id);
+
+    fleet.revert("site*", 3);
+    assertThat(scopes(fleet.image.management().settings())).containsExactly("other*", "site*", id);
+    assertThat(fleet.image.management().replacedExceptions()).isEmpty();
+    assertThat(fleet.values(RULES)).containsExactly("usual", "oven", "usual");
+
+    fleet.revert("site*", 0);
+    assertThat(fleet.values(RULES)).containsOnly("");
+  }
+
+  @Test
+  void withdrawingAFailedChangeBringsBackTheExceptionOfAClusterId() throws StatusException {
+    site2.online = false;
+    fleet.set(site2.profile.clusterId().toString(), RULES, "oven");
+    fleet.sites.values().forEach(site -> site.rejected.add("bad"));
+    fleet.set("site*", RULES, "bad");
+
+    fleet.reset("site*", RULES);
+    site2.online = true;
+    fleet.settle();
+
+    assertThat(fleet.values(RULES)).containsExactly("", "oven", "");
+  }
+
+  @Test
+  void aListOfNamesIsNotStoredAsOneName() {
+    assertThatThrownBy(() -> fleet.set("site1, site2", LINGER, "1"))
+        .hasMessageContaining("A list is not supported");
+  }
+
+  private static List<String> scopes(List<StoredDirective> settings) {
+    return settings.stream().map(one -> one.scope().senders()).toList();
   }
 
   @Test

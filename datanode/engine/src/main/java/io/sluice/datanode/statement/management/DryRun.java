@@ -25,13 +25,17 @@ import java.util.stream.Collectors;
  * Predicts from the senders' latest statuses what ALTER SENDERS would do.
  *
  * @param changes returns the settings that a sender would get
+ * @param texts the stored documents, by their attribute and the summary that a sender reports
  * @param ttls the stored TTL settings, by the summary that a sender reports
  */
 record DryRun(
-    Function<SenderPipe, List<ParsedSetting>> changes, Map<String, ReceivedSetting> ttls) {
+    Function<SenderPipe, List<ParsedSetting>> changes,
+    Map<List<String>, String> texts,
+    Map<String, ReceivedSetting> ttls) {
   StatementResult of(List<SenderEvent> senders) {
     ResultTable table =
-        new ResultTable().text("Name", "Pipe", "State", "Effect", "Detail", "ClusterId");
+        new ResultTable()
+            .text("Name", "Pipe", "State", "Effect", "Detail", "ClusterId", "Present", "Planned");
     for (SenderEvent sender : senders) {
       Prediction prediction =
           sender.isSetContent()
@@ -46,7 +50,9 @@ record DryRun(
           sender.getState(),
           prediction.effect.name(),
           prediction.detail,
-          pipe.getClusterId());
+          pipe.getClusterId(),
+          prediction.present,
+          prediction.planned);
     }
     return table.result();
   }
@@ -58,7 +64,11 @@ record DryRun(
     UNKNOWN
   }
 
-  private record Prediction(Effect effect, String detail) {}
+  private record Prediction(Effect effect, String detail, String present, String planned) {
+    Prediction(Effect effect, String detail) {
+      this(effect, detail, null, null);
+    }
+  }
 
   private Prediction predict(SenderStatus status, List<ParsedSetting> settings) {
     OptIn optIn;
@@ -92,7 +102,37 @@ record DryRun(
     return ParsedSetting.obstacle(
             checked, optIn, Optional.ofNullable(ttls.get(valueOf(status, ManagedKind.TTL.key()))))
         .map(cause -> new Prediction(Effect.REJECTED, cause))
-        .orElseGet(() -> new Prediction(Effect.CHANGED, "Replaces " + present));
+        .orElseGet(
+            () ->
+                new Prediction(
+                    Effect.CHANGED,
+                    "Replaces " + present,
+                    lines(changing, one -> wholeValueOf(status, one.attribute())),
+                    lines(changing, Directive.Setting::value)));
+  }
+
+  /** Lists attributes with their values, which keep their line breaks. */
+  private static String lines(
+      List<ParsedSetting> settings, Function<Directive.Setting, String> valueOf) {
+    return settings.stream()
+        .map(ParsedSetting::setting)
+        .map(
+            one ->
+                Directive.Setting.text(
+                    one.attribute(),
+                    shortened(SettingRows.shown(one.attribute(), valueOf.apply(one)))))
+        .collect(Collectors.joining("\n"));
+  }
+
+  private static String shortened(String value) {
+    return value.length() <= Directive.VALUE_CHARS_MAX
+        ? value
+        : value.substring(0, value.offsetByCodePoints(Directive.VALUE_CHARS_MAX + 1, -1)) + "...";
+  }
+
+  private String wholeValueOf(SenderStatus status, String name) {
+    String reported = valueOf(status, name);
+    return texts.getOrDefault(List.of(name, reported), reported);
   }
 
   private static String valueOf(SenderStatus status, String name) {

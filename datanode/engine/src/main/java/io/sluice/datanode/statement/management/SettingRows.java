@@ -116,7 +116,7 @@ record SettingRows(ZoneId zone) {
   }
 
   /** Returns a value, which may be null, as a user would set it today. */
-  private static String shown(String attribute, String value) {
+  static String shown(String attribute, String value) {
     return value != null && ManagedKind.CONTINUOUS_QUERIES.key().equals(attribute)
         ? StoredQueries.read(value)
         : value;

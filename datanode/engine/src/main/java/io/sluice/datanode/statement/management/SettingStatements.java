@@ -230,22 +230,20 @@ record SettingStatements(
   private StatementResult predict(
       String senders, String pipe, Function<SenderPipe, List<ParsedSetting>> settings)
       throws StatusException {
-    return new DryRun(settings, storedTtls(senders))
+    DirectivesResp answer = configNode.read(node -> node.getSettingsOfSenders(senders));
+    RemoteFailure.check(answer.getStatus());
+    Map<List<String>, String> texts = new HashMap<>();
+    Map<String, ReceivedSetting> ttls = new HashMap<>();
+    for (DirectivesInfo stored : answer.getDirectives()) {
+      Directive.Setting setting = SettingRows.settingOf(stored);
+      texts.put(List.of(setting.attribute(), setting.summary()), setting.value());
+      if (setting.attribute().equals(ManagedKind.TTL.key())) {
+        ttls.put(setting.summary(), parser.parse(List.of(setting)).get(0).receivedThrough(""));
+      }
+    }
+    return new DryRun(settings, texts, ttls)
         .of(
             ManagementStatements.events(
                 configNode.read(node -> node.getSenderStatuses(senders, pipe))));
-  }
-
-  private Map<String, ReceivedSetting> storedTtls(String senders) throws StatusException {
-    DirectivesResp answer = configNode.read(node -> node.getSettingsOfSenders(senders));
-    RemoteFailure.check(answer.getStatus());
-    Map<String, ReceivedSetting> bySummary = new HashMap<>();
-    for (DirectivesInfo stored : answer.getDirectives()) {
-      Directive.Setting setting = SettingRows.settingOf(stored);
-      if (setting.attribute().equals(ManagedKind.TTL.key())) {
-        bySummary.put(setting.summary(), parser.parse(List.of(setting)).get(0).receivedThrough(""));
-      }
-    }
-    return bySummary;
   }
 }
