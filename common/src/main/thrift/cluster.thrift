@@ -1141,6 +1141,10 @@ struct SilenceInfo {
   3: required string code
   4: required i64 untilMs
   5: required string creator
+  /** In a request: whether it covers only the present problems. Since 0.7.0. */
+  6: optional bool onlyPresent
+  /** In an answer: the texts of the problems that it is limited to. */
+  7: optional string only
 }
 
 struct WorkingHoursInfo {

@@ -81,6 +81,7 @@ public enum Feature {
   SUMS_WITHOUT_NAN(7, "statistics that skip NaN"),
   COUNTER_RUNS(7, "statistics of counters that recognize dips and false zeros"),
   QUERY_DIALECT(7, "continuous queries without HOLD or RAW, or with the syntax of 0.7.0,"),
+  LIMITED_SILENCES(7, "a silence of only the present problems"),
   CLUSTER_SECRET(7, "the cluster secret"),
   UNLISTED_ADDRESSES(7, "the refusal of senders without a user at a cloud with an authority");
 

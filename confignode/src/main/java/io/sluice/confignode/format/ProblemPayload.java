@@ -22,9 +22,10 @@ import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.stream.Stream;
 
-/** The fields of the records about problems: types 140 to 149 and 170 to 173. */
+/** The fields of the records about problems: types 140 to 149, 170 to 173, and 176. */
 final class ProblemPayload {
   private static final int WEBHOOK_SET = 140;
   private static final int WEBHOOK_GONE = 141;
@@ -40,6 +41,7 @@ final class ProblemPayload {
   private static final int DEVICES_SET = 171;
   private static final int WORKING_HOURS_SET = 172;
   private static final int WORKING_HOURS_GONE = 173;
+  private static final int LIMITED_SILENCE_SET = 176;
 
   private static final int DEVICES_BYTES_MAX = 1 << 20;
 
@@ -50,8 +52,8 @@ final class ProblemPayload {
       return WEBHOOK_SET;
     } else if (record instanceof MetadataRecord.WebhookGone) {
       return WEBHOOK_GONE;
-    } else if (record instanceof MetadataRecord.SilenceSet) {
-      return SILENCE_SET;
+    } else if (record instanceof MetadataRecord.SilenceSet set) {
+      return set.silence().only().isEmpty() ? SILENCE_SET : LIMITED_SILENCE_SET;
     } else if (record instanceof MetadataRecord.SilenceGone) {
       return SILENCE_GONE;
     } else if (record instanceof MetadataRecord.WorkingHoursSet) {
@@ -92,6 +94,9 @@ final class ProblemPayload {
       writeTexts(out, silence.name(), silence.subjects().text(), silence.code());
       out.writeLong(silence.untilMs());
       writeTexts(out, silence.creator());
+      if (!silence.only().isEmpty()) {
+        FieldBytes.writeTexts(out, silence.only());
+      }
     } else if (record instanceof MetadataRecord.SilenceGone gone) {
       writeTexts(out, gone.name());
     } else if (record instanceof MetadataRecord.WorkingHoursSet set) {
@@ -184,14 +189,15 @@ final class ProblemPayload {
                   in.readLong(),
                   in.readLong()));
       case WEBHOOK_GONE -> new MetadataRecord.WebhookGone(readText(in));
-      case SILENCE_SET ->
+      case SILENCE_SET, LIMITED_SILENCE_SET ->
           new MetadataRecord.SilenceSet(
               new Silence(
                   readText(in),
                   new NamePattern(readText(in)),
                   readText(in),
                   in.readLong(),
-                  readText(in)));
+                  readText(in),
+                  type == SILENCE_SET ? List.of() : FieldBytes.readTexts(in)));
       case SILENCE_GONE -> new MetadataRecord.SilenceGone(readText(in));
       case PROBLEM_SET, PART_SET -> new MetadataRecord.MemoSet(readProblem(in, type == PART_SET));
       case NOTICE_SET, PART_NOTICE_SET ->

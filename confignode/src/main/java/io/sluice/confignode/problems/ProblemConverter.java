@@ -1,6 +1,7 @@
 package io.sluice.confignode.problems;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.problem.Names;
 import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.problem.WebhookFormat;
 import io.sluice.common.rpc.FindingInfo;
@@ -17,10 +18,13 @@ import io.sluice.confignode.core.metadata.Webhook;
 import io.sluice.confignode.core.metadata.WorkingHours;
 import java.net.URI;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.OptionalLong;
 
 /** Converts between problems, webhooks and silences and the structs of {@code cluster.thrift}. */
 public final class ProblemConverter {
+  private static final int ONLY_CHARS_MAX = 1_200;
+
   private ProblemConverter() {}
 
   static ProblemInfo info(Problem problem, OptionalLong silencedUntilMs) {
@@ -35,13 +39,21 @@ public final class ProblemConverter {
     return subject.kind() == Subject.Kind.EDGE ? info.setClusterId(subject.id()) : info;
   }
 
-  public static SilenceInfo info(Silence silence) {
-    return new SilenceInfo(
-        silence.name(),
-        silence.subjects().text(),
-        silence.code(),
-        silence.untilMs(),
-        silence.creator());
+  /** Describes a silence, which may be limited to some of the {@code present} problems. */
+  public static SilenceInfo info(Silence silence, List<Problem> present) {
+    var info =
+        new SilenceInfo(
+            silence.name(),
+            silence.subjects().text(),
+            silence.code(),
+            silence.untilMs(),
+            silence.creator());
+    return silence.only().isEmpty()
+        ? info
+        : info.setOnly(
+            Names.list(
+                present.stream().filter(silence::covers).map(one -> one.finding().text()).toList(),
+                ONLY_CHARS_MAX));
   }
 
   /** Omits the secrets. */

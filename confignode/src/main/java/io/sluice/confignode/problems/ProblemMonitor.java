@@ -125,9 +125,9 @@ public final class ProblemMonitor implements AutoCloseable {
     rows =
         tracker.listed().stream()
             .map(
-                problem ->
+                row ->
                     ProblemConverter.info(
-                        problem, stored.silencedUntilMs(problem, survey.epochMs())))
+                        row, stored.silencedUntilMs(tracker.partsOf(row), survey.epochMs())))
             .toList();
     meters.update(rows);
     // The ping of a second copy would hide the death of the original.
@@ -217,6 +217,11 @@ public final class ProblemMonitor implements AutoCloseable {
   /** Returns the rows of SHOW PROBLEMS as of the latest update. */
   public synchronized List<ProblemInfo> list() {
     return rows;
+  }
+
+  /** Returns the problems that have not ended, as of the latest update. */
+  public synchronized List<Problem> present() {
+    return tracker.present();
   }
 
   /** Returns the rows of SHOW PROBLEM HISTORY. */

@@ -78,7 +78,7 @@ record WebhookBodies(String cluster, long nowMs) {
       Subject subject = problem.subject();
       problems
           .addObject()
-          .put("id", problem.key() + "/" + problem.sinceMs())
+          .put("id", problem.id())
           .put("status", notice.hasEnded() ? "ended" : "began")
           .put("severity", problem.code().severity().name())
           .put("code", problem.code().name())

@@ -6,15 +6,18 @@ import io.sluice.common.rpc.NotificationCall;
 import io.sluice.common.rpc.NotificationsResp;
 import io.sluice.common.rpc.ProblemsResp;
 import io.sluice.common.rpc.SenderDevicesResp;
+import io.sluice.common.rpc.SilenceInfo;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.WallClock;
 import io.sluice.confignode.controller.LeaderTasks;
 import io.sluice.confignode.core.command.Command;
 import io.sluice.confignode.core.command.ProblemCommand;
+import io.sluice.confignode.core.metadata.Problem;
 import io.sluice.confignode.core.metadata.ProblemMemo;
 import io.sluice.confignode.core.metadata.ProblemsImage;
 import io.sluice.confignode.core.metadata.SenderScope;
+import io.sluice.confignode.core.metadata.Silence;
 import io.sluice.confignode.core.metadata.WorkingHours;
 import io.sluice.confignode.problems.ProblemConverter;
 import io.sluice.confignode.raft.MetadataGroup;
@@ -68,12 +71,17 @@ abstract class ProblemCalls extends ManagementCalls {
     return leading.answer(
         leader -> {
           ProblemsImage stored = metadata.currentImage().problems();
+          List<Problem> present = leader.problems().monitor().present();
           return new NotificationsResp(succeeded())
               .setWebhooks(
                   stored.webhooks().values().stream()
                       .map(leader.problems().monitor()::describe)
                       .toList())
-              .setSilences(stored.silences().values().stream().map(ProblemConverter::info).toList())
+              .setSilences(
+                  stored.silences().values().stream()
+                      .filter(silence -> !silence.isOver(WallClock.SYSTEM.nowMs(), present))
+                      .map(silence -> ProblemConverter.info(silence, present))
+                      .toList())
               .setWorkingHours(
                   stored.workingHours().values().stream()
                       .sorted(WorkingHours.PRECEDENCE)
@@ -91,9 +99,7 @@ abstract class ProblemCalls extends ManagementCalls {
               new ProblemCommand.CreateWebhook(
                   ProblemConverter.webhook(call.getCreateWebhook(), WallClock.SYSTEM.nowMs())));
       case DROP_WEBHOOK -> leading.decide(new ProblemCommand.DropWebhook(call.getDropWebhook()));
-      case CREATE_SILENCE ->
-          leading.decide(
-              new ProblemCommand.CreateSilence(ProblemConverter.silence(call.getCreateSilence())));
+      case CREATE_SILENCE -> leading.run(leader -> silence(leader, call.getCreateSilence()));
       case DROP_SILENCE -> leading.decide(new ProblemCommand.DropSilence(call.getDropSilence()));
       case CREATE_WORKING_HOURS ->
           leading.run(
@@ -115,6 +121,15 @@ abstract class ProblemCalls extends ManagementCalls {
                           ProblemCommand.webhook(
                               metadata.currentImage(), call.getVerifyWebhook())));
     };
+  }
+
+  private static void silence(LeaderTasks leader, SilenceInfo wanted)
+      throws StatusException, NotLeadingException, InterruptedException {
+    List<Problem> present = leader.problems().monitor().present();
+    Silence silence = ProblemConverter.silence(wanted);
+    leader.decide(
+        new ProblemCommand.CreateSilence(
+            wanted.isOnlyPresent() ? silence.limitedTo(present) : silence, present));
   }
 
   private static void retire(LeaderTasks leader, List<String> patterns)

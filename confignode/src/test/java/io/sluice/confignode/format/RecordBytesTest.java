@@ -487,6 +487,11 @@ class RecordBytesTest {
           new MetadataRecord.MemoSet(new ProblemMemo.Flow("k", "d", 7, true, false)),
           new MetadataRecord.MemoGone("k"));
 
+  private static final List<MetadataRecord> LIMITED_SILENCE =
+      List.of(
+          new MetadataRecord.SilenceSet(
+              new Silence("s", new NamePattern("n"), "", 3, "u", List.of(SILENT_EDGE.id()))));
+
   private static final Problem STOPPED_DEVICE =
       new Problem(SILENT_EDGE.subject(), new Finding(ProblemCode.DEVICE_STOPPED, "t"), 5, "9");
 
@@ -561,6 +566,7 @@ class RecordBytesTest {
                 QUERY_PROGRESS,
                 BALANCE,
                 PROBLEMS,
+                LIMITED_SILENCE,
                 SAVED_VIEWS,
                 WATCHED_DEVICES,
                 RECEIVED,
@@ -787,6 +793,16 @@ class RecordBytesTest {
         .isEqualTo(proposal);
     ClusterImage image = ClusterImage.EMPTY.replay(RECORDS).replay(PROBLEMS);
     assertThat(image.problems().memos()).hasSize(3);
+    assertThat(SnapshotBytes.read(SnapshotBytes.of(image), "snapshot")).isEqualTo(image);
+  }
+
+  @Test
+  void aLimitedSilenceIsTheGoldenBytesAndSurvivesSnapshots() throws IOException {
+    Proposal proposal = new Proposal(ID, 5, 40, LIMITED_SILENCE);
+    assertThat(hex(proposal.toBytes())).isEqualTo(golden("limited-silence-v1.hex"));
+    assertThat(Proposal.fromBytes(ByteBuffer.wrap(proposal.toBytes()), "entry"))
+        .isEqualTo(proposal);
+    ClusterImage image = ClusterImage.EMPTY.replay(RECORDS).replay(LIMITED_SILENCE);
     assertThat(SnapshotBytes.read(SnapshotBytes.of(image), "snapshot")).isEqualTo(image);
   }
 

@@ -83,6 +83,26 @@ class StoppedDevicesTest {
   }
 
   @Test
+  void aSilenceOfThePresentProblemsHidesNeitherAnotherDeviceNorALaterStop() throws StatusException {
+    plant.remove(M1);
+    expect(4, "+DEVICE_STOPPED");
+    fleet.silencePresent();
+    fleet.changeLeader();
+    expect(2);
+    assertThat(fleet.silencedRows()).containsExactly(true);
+
+    plant.remove("root.plant.m2");
+    expect(4, "+DEVICE_STOPPED");
+    assertThat(fleet.lastText()).endsWith("m2");
+    assertThat(fleet.silencedRows()).containsExactly(false);
+
+    plant.put(M1, this::machine);
+    expect(20, "-DEVICE_STOPPED");
+    plant.remove(M1);
+    expect(4, "+DEVICE_STOPPED");
+  }
+
+  @Test
   void aWholeSiteIsDataStoppedAndThoseThatDoNotReturnAreNamed() {
     plant.clear();
     expect(60, "+DATA_STOPPED");

@@ -14,6 +14,7 @@ import io.sluice.common.rpc.SenderPipe;
 import io.sluice.common.rpc.SenderState;
 import io.sluice.common.rpc.SendersReport;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.NamePattern;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.ManagementBytes;
 import io.sluice.common.sync.manage.Outcomes;
@@ -27,6 +28,7 @@ import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.core.metadata.Problem;
 import io.sluice.confignode.core.metadata.ProblemMemo;
 import io.sluice.confignode.core.metadata.SenderScope;
+import io.sluice.confignode.core.metadata.Silence;
 import io.sluice.confignode.core.metadata.Webhook;
 import io.sluice.confignode.core.metadata.WorkingHours;
 import io.sluice.confignode.core.problem.Outbox;
@@ -240,6 +242,21 @@ final class WatchedFleet {
     memos.addAll(outbox.notices());
     ProblemCommand.SaveMemos.of(memos, image.problems().memos())
         .forEach(command -> decide(command).join());
+  }
+
+  /** Silences the present problems for a year. */
+  void silencePresent() throws StatusException {
+    var all = new Silence("s" + nowMs, new NamePattern("*"), "", nowMs + 365 * 86_400_000L, "root");
+    decide(new ProblemCommand.CreateSilence(all.limitedTo(tracker.present()), tracker.present()))
+        .join();
+    silenced = problem -> image.problems().silencedUntilMs(problem, nowMs).isPresent();
+  }
+
+  /** Returns for each row of SHOW PROBLEMS whether it is shown as silenced. */
+  List<Boolean> silencedRows() {
+    return rows().stream()
+        .map(row -> image.problems().silencedUntilMs(tracker.partsOf(row), nowMs).isPresent())
+        .toList();
   }
 
   /** Creates a rule in UTC; {@code devices} is empty for all. */

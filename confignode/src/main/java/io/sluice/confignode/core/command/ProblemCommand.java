@@ -5,6 +5,8 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.MetadataRecord;
+import io.sluice.confignode.core.metadata.NameLists;
+import io.sluice.confignode.core.metadata.Problem;
 import io.sluice.confignode.core.metadata.ProblemMemo;
 import io.sluice.confignode.core.metadata.Silence;
 import io.sluice.confignode.core.metadata.Webhook;
@@ -41,13 +43,21 @@ public sealed interface ProblemCommand extends Command {
     }
   }
 
-  /** Stores a silence, and removes those that have expired. */
-  record CreateSilence(Silence silence) implements ProblemCommand {
+  /** Stores a silence, and removes those that are over, given the {@code present} problems. */
+  record CreateSilence(Silence silence, List<Problem> present) implements ProblemCommand {
+    @Override
+    public Optional<Feature> requiredFeature() {
+      return Optional.of(silence.only().isEmpty() ? Feature.PROBLEMS : Feature.LIMITED_SILENCES);
+    }
+
     @Override
     public List<MetadataRecord> decide(ClusterImage image, long nowMs) throws StatusException {
+      if (silence.only().isEmpty()) {
+        NameLists.reject(silence.subjects().text(), image);
+      }
       List<MetadataRecord> records = new ArrayList<>();
       image.problems().silences().values().stream()
-          .filter(old -> old.untilMs() <= nowMs)
+          .filter(old -> old.isOver(nowMs, present))
           .forEach(old -> records.add(new MetadataRecord.SilenceGone(old.name())));
       requireRoom(
           "Silence", silence.name(), image.replay(records).problems().silences(), SILENCES_MAX);
@@ -74,6 +84,7 @@ public sealed interface ProblemCommand extends Command {
 
     @Override
     public List<MetadataRecord> decide(ClusterImage image, long nowMs) throws StatusException {
+      NameLists.reject(rule.senders(), image);
       requireRoom("The rule", rule.name(), image.problems().workingHours(), WORKING_HOURS_MAX);
       return List.of(new MetadataRecord.WorkingHoursSet(rule));
     }

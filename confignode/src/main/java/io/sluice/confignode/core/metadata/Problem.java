@@ -39,6 +39,11 @@ public record Problem(Subject subject, Finding finding, long sinceMs, String par
     return part.isEmpty() ? key(subject, code()) : key(subject, code()) + "/" + part;
   }
 
+  /** Returns what also tells it from an earlier or later problem with the same key. */
+  public String id() {
+    return key() + "/" + sinceMs;
+  }
+
   public static String key(Subject subject, ProblemCode code) {
     return subject.key() + "/" + code;
   }

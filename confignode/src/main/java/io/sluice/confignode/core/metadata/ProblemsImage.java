@@ -4,6 +4,7 @@ import io.sluice.common.collect.PersistentMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /** The webhooks, silences and working hours by name, and the memos by key (ADR 95). Immutable. */
 public record ProblemsImage(
@@ -29,6 +30,12 @@ public record ProblemsImage(
         .filter(silence -> silence.untilMs() > nowMs && silence.covers(problem))
         .mapToLong(Silence::untilMs)
         .max();
+  }
+
+  /** Returns until when all parts of a problem are silenced, if they are. */
+  public OptionalLong silencedUntilMs(Stream<Problem> parts, long nowMs) {
+    long untilMs = parts.mapToLong(part -> silencedUntilMs(part, nowMs).orElse(0)).min().orElse(0);
+    return untilMs == 0 ? OptionalLong.empty() : OptionalLong.of(untilMs);
   }
 
   ProblemsImage after(MetadataRecord.OfProblems record) {

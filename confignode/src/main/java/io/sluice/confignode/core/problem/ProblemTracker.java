@@ -178,6 +178,18 @@ public final class ProblemTracker {
     return rows;
   }
 
+  /** Returns the listed problems that share a row. */
+  public Stream<Problem> partsOf(Problem row) {
+    return ofSubject(row)
+        .filter(episode -> episode.listed && episode.latest.code() == row.code())
+        .map(episode -> episode.latest);
+  }
+
+  /** Returns the problems that are listed, or have not stayed away for long enough to end. */
+  public List<Problem> present() {
+    return episodes.values().stream().map(episode -> episode.latest).toList();
+  }
+
   /** Returns what the next leader needs. */
   public List<Problem> confirmed() {
     return episodes.values().stream()

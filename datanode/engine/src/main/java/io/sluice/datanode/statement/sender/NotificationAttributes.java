@@ -101,7 +101,7 @@ final class NotificationAttributes {
   static SilenceInfo silence(ProblemStatement.CreateSilence create, String user, long nowMs)
       throws StatusException {
     Map<String, String> given =
-        TokenAttributes.byName(create.attributes(), List.of("subject", "code", "expires"));
+        TokenAttributes.byName(create.attributes(), List.of("subject", "code", "expires", "only"));
     String subject = given.getOrDefault("subject", "*");
     if (subject.isEmpty() || subject.length() > SUBJECT_CHARS_MAX) {
       throw invalid(
@@ -113,11 +113,15 @@ final class NotificationAttributes {
       throw invalid(
           "code must be a Code of SHOW PROBLEMS, such as 'SILENT'. Omit it to silence all codes.");
     }
+    if (!given.getOrDefault("only", "present").equalsIgnoreCase("present")) {
+      throw invalid("only must be 'present'. Omit it to silence later problems too.");
+    }
     return new SilenceInfo(
-        create.name(),
-        subject,
-        code,
-        TokenAttributes.expiry(given.getOrDefault("expires", "2h"), nowMs),
-        user);
+            create.name(),
+            subject,
+            code,
+            TokenAttributes.expiry(given.getOrDefault("expires", "2h"), nowMs),
+            user)
+        .setOnlyPresent(given.containsKey("only"));
   }
 }

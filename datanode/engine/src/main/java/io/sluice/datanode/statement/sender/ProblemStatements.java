@@ -113,8 +113,11 @@ public final class ProblemStatements {
     if (statement instanceof ProblemStatement.CreateWebhook create) {
       return NotificationCall.createWebhook(NotificationAttributes.webhook(create));
     } else if (statement instanceof ProblemStatement.CreateSilence create) {
-      return NotificationCall.createSilence(
-          NotificationAttributes.silence(create, user, clock.nowMs()));
+      SilenceInfo silence = NotificationAttributes.silence(create, user, clock.nowMs());
+      if (silence.isOnlyPresent()) {
+        cluster.features().require(Feature.LIMITED_SILENCES);
+      }
+      return NotificationCall.createSilence(silence);
     } else if (statement instanceof ProblemStatement.VerifyWebhook verify) {
       return NotificationCall.verifyWebhook(verify.name());
     } else if (statement instanceof ProblemStatement.DropWebhook drop) {
@@ -144,7 +147,8 @@ public final class ProblemStatements {
   }
 
   private StatementResult silences(ZoneId zone) throws StatusException {
-    ResultTable table = new ResultTable().text("Name", "Subject", "Code", "Expires", "CreatedBy");
+    ResultTable table =
+        new ResultTable().text("Name", "Subject", "Code", "Expires", "CreatedBy", "Only");
     for (SilenceInfo silence : notifications().getSilences()) {
       if (silence.getUntilMs() > clock.nowMs()) {
         table.row(
@@ -152,7 +156,8 @@ public final class ProblemStatements {
             silence.getSubjects(),
             silence.getCode().isEmpty() ? null : silence.getCode(),
             ShownTime.of(silence.getUntilMs(), zone),
-            silence.getCreator());
+            silence.getCreator(),
+            silence.getOnly());
       }
     }
     return table.result();
