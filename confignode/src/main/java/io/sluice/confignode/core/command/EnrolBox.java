@@ -66,7 +66,7 @@ public record EnrolBox(
       records.add(new MetadataRecord.UserRightsSet(name, UserRights.NONE.with(own)));
     }
     records.add(new MetadataRecord.EnrolmentSet(box));
-    revocationsOfName(image)
+    revocationsOf(name, image)
         .forEach(old -> records.add(new MetadataRecord.RevocationSet(old.replaced())));
     return List.copyOf(records);
   }
@@ -121,23 +121,20 @@ public record EnrolBox(
 
   private void checkName(ClusterImage image, JoinToken token) throws StatusException {
     String name = box.name();
-    boolean userExists = image.users().users().containsKey(name);
-    if (userExists && !hasBoxUser(image)) {
+    if (image.users().users().containsKey(name) && !hasBoxUser(image)) {
       throw refused(
           "The name %s belongs to a user of the cloud that is not an edge. Choose another one with --name."
               .formatted(name));
     }
     boolean taken =
-        userExists
-            || revocationsOfName(image).findAny().isPresent()
-            || image.databases().databases().keySet().stream().anyMatch(this::isBelowPrefix)
+        isInUse(name, image)
             || image.senders().values().stream()
                 .map(Sender::profile)
                 .anyMatch(
                     sender ->
                         (returning || !sender.clusterId().equals(box.clusterId()))
                             && (sender.clusterName().equals(name)
-                                || isBelowPrefix(sender.prefix())));
+                                || isBelowPrefix(sender.prefix(), name)));
     if (taken && (returning || !token.replaces())) {
       throw refused(
           "The name %1$s is taken: the cloud has an edge or data of that name. Choose another one with --name. To replace that edge, use a token from CREATE JOIN TOKEN WITH name='%1$s', replace=true."
@@ -145,26 +142,38 @@ public record EnrolBox(
     }
   }
 
+  /** Returns whether no box can join under a name, unless its token may replace another one. */
+  static boolean needsReplacement(String name, ClusterImage image) {
+    Enrolment present = image.users().joins().enrolments().get(name);
+    return isInUse(name, image)
+        && (present == null || image.revocations().containsKey(present.clusterId()));
+  }
+
+  private static boolean isInUse(String name, ClusterImage image) {
+    return image.users().users().containsKey(name)
+        || revocationsOf(name, image).findAny().isPresent()
+        || image.databases().databases().keySet().stream()
+            .anyMatch(path -> isBelowPrefix(path, name));
+  }
+
   /** A box that was provisioned by hand has a user that has sent, and has only its own prefix. */
   private boolean hasBoxUser(ClusterImage image) {
     UserRights rights = image.users().rightsOf(box.name());
     return image.users().joins().enrolments().containsKey(box.name())
         || (rights.roles().isEmpty()
-            && rights.own().byPath().keySet().stream().allMatch(this::isBelowPrefix)
+            && rights.own().byPath().keySet().stream()
+                .allMatch(path -> isBelowPrefix(path, box.name()))
             && image.senders().values().stream()
                 .anyMatch(sender -> sender.peer().user().equals(box.name())));
   }
 
-  private boolean isBelowPrefix(String path) {
-    return (path + ".").startsWith(BoxName.prefix(box.name()) + ".");
+  private static boolean isBelowPrefix(String path, String name) {
+    return (path + ".").startsWith(BoxName.prefix(name) + ".");
   }
 
-  private Stream<Revocation> revocationsOfName(ClusterImage image) {
+  private static Stream<Revocation> revocationsOf(String name, ClusterImage image) {
     return image.revocations().values().stream()
-        .filter(
-            old ->
-                old.name().equals(box.name())
-                    || old.certificate().equals(BoxName.subject(box.name())));
+        .filter(old -> old.name().equals(name) || old.certificate().equals(BoxName.subject(name)));
   }
 
   private static StatusException refused(String why) {

@@ -60,6 +60,12 @@ public sealed interface JoinCommand extends Command
             StatusCode.EXECUTE_ERROR,
             "The random ID of the token is in use. Repeat the statement.");
       }
+      if (!token.replaces() && EnrolBox.needsReplacement(token.namePattern(), image)) {
+        throw new StatusException(
+            StatusCode.ILLEGAL_PARAMETER,
+            "The name %s is taken: the cloud has an edge, a user or data of that name. Choose another one, or replace that edge with replace=true."
+                .formatted(token.namePattern()));
+      }
       List<MetadataRecord> records = new ArrayList<>();
       tokens.values().stream()
           .filter(old -> nowMs - old.expiresAtMs() > EXPIRED_KEPT_MS)

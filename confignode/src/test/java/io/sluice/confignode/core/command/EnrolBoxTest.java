@@ -155,6 +155,7 @@ class EnrolBoxTest {
     assertRefused(join(1, "site1", 1), "revoked");
     assertRefused(join(2, "site1", 1), "revoked");
     assertRefused(join(1, "site1", 2), "is taken");
+    assertRefused(new JoinCommand.CreateToken(token(3, 1, "site1", false)), "is taken");
     apply(join(2, "site1", 2));
     assertThat(image.revocations().values())
         .singleElement()
@@ -220,5 +221,17 @@ class EnrolBoxTest {
         new SaveSenders(List.of(joining.box().asSender(0)), List.of()),
         new UserCommand.DropUser("site1"));
     assertRefused(returning, "is taken");
+  }
+
+  @Test
+  void aTokenThatNoBoxCouldUseIsRefused() {
+    createToken(1, 1, "site1", false);
+    apply(join(1, "site1", 1));
+    createToken(2, 1, "site1", false);
+
+    apply(new UserCommand.CreateUser(Images.user("site2", 2), true));
+    assertRefused(new JoinCommand.CreateToken(token(3, 1, "site2", false)), "replace=true");
+    createToken(3, 1, "site2", true);
+    createToken(4, 1, "site*", false);
   }
 }

@@ -51,6 +51,9 @@ final class CertificateRenewer {
   private String failure = "";
   private boolean refused;
 
+  /** The certificate that the last poll has left. Only a join replaces it between two polls. */
+  private Optional<TlsIdentity> known;
+
   /** With this token, the box returns to a cloud whose backup was older than the join. */
   private Optional<Token> token = Optional.empty();
 
@@ -65,7 +68,8 @@ final class CertificateRenewer {
     this.cluster = cluster;
     this.managed = managed;
     this.clock = clock;
-    this.dueAtMs = clock.nowMs() + (managed.box().isPresent() ? 0 : RENEWED_PAUSE_MS);
+    this.known = managed.box();
+    this.dueAtMs = clock.nowMs();
     try {
       takeToken();
     } catch (IOException e) {
@@ -75,6 +79,12 @@ final class CertificateRenewer {
 
   void poll() {
     Optional<TlsIdentity> box = managed.box();
+    if (!box.equals(known)) {
+      known = box;
+      failure = "";
+      watch.succeeded();
+      dueAtMs = clock.nowMs() + RENEWED_PAUSE_MS;
+    }
     if (box.isEmpty() || (!isNewlyRefused() && clock.nowMs() < dueAtMs)) {
       return;
     }
@@ -94,6 +104,7 @@ final class CertificateRenewer {
         watch.rejected(failure);
       }
     }
+    known = managed.box();
     dueAtMs = clock.nowMs() + pauseMs;
   }
 
