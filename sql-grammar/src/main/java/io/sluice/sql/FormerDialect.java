@@ -105,7 +105,9 @@ public final class FormerDialect {
   /** Returns continuous queries as 0.6.0 spells them, unless its SQL cannot express them. */
   public static Optional<String> fromCurrent(String script) {
     Optional<List<Parsed>> statements = parse(script);
-    if (statements.isEmpty() || !withSeparateOperators(script).equals(script)) {
+    if (statements.isEmpty()
+        || !withSeparateOperators(script).equals(script)
+        || SqlComments.BEFORE_END.matcher(script).find()) {
       return Optional.empty();
     }
     List<Edit> edits = new ArrayList<>();

@@ -3,7 +3,10 @@ package io.sluice.sql;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Replaces the comments of SQL by blanks, so that no later step needs to know them. */
+/**
+ * Replaces the comments of SQL, and the optional semicolon before the END of a continuous query, by
+ * blanks, so that no later step needs to know them.
+ */
 public final class SqlComments {
   /**
    * Two minus signs that a program may have meant as a subtraction of a negative operand: {@code
@@ -19,6 +22,12 @@ public final class SqlComments {
       Pattern.compile(
           "(?<![\\p{L}\\p{N}_])root(?:\\.(?:[\\p{L}\\p{N}_$@#{}:*-]++|(?:`[^`]*+`)++))++");
 
+  /** No statement begins with END, so such a semicolon separates none. */
+  public static final Pattern BEFORE_END =
+      Pattern.compile(
+          ";(?=(?:\\s++|--[^\\n]*+|(?>/\\*.*?\\*/))*+END\\b)",
+          Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
+
   private SqlComments() {}
 
   /**
@@ -26,18 +35,22 @@ public final class SqlComments {
    * comment that is not closed stays.
    */
   public static String blank(String sql) {
-    if (!sql.contains("--") && !sql.contains("/*")) {
+    if (!sql.contains("--") && !sql.contains("/*") && !sql.contains(";")) {
       return sql;
     }
     char[] text = sql.toCharArray();
     Matcher doubleMinus = DOUBLE_MINUS.matcher(sql).useTransparentBounds(true);
     Matcher path = PATH.matcher(sql).useTransparentBounds(true);
+    Matcher beforeEnd = BEFORE_END.matcher(sql);
     boolean operandMayPrecede = false;
     int at = 0;
     while (at >= 0 && at < text.length) {
       char c = text[at];
       if (sql.startsWith("/*", at)) {
         at = blank(text, at, after(sql, "*/", at + 2));
+      } else if (c == ';' && beforeEnd.region(at, text.length).lookingAt()) {
+        operandMayPrecede = false;
+        at = blank(text, at, at + 1);
       } else if (sql.startsWith(ROOT, at) && path.region(at, text.length).lookingAt()) {
         operandMayPrecede = true;
         at = path.end();

@@ -45,4 +45,14 @@ class SqlCommentsTest {
   void textWithTwoMeaningsIsRejected(String value, String message) {
     assertThatThrownBy(() -> parse(QUERY + value)).hasMessageContaining(message);
   }
+
+  @Test
+  void aSemicolonBeforeEndIsABlank() throws Exception {
+    String query =
+        "CREATE CQ a BEGIN SELECT avg(v) INTO root.b.d(v) FROM root.a.d RAW GROUP BY (1h)";
+    assertThat(SqlParser.split(query + "; /* ; */ end; FLUSH '; END'; ending"))
+        .containsExactly(query + "          end", "FLUSH '; END'", "ending");
+    assertThat(FormerDialect.fromCurrent(query + " END")).isPresent();
+    assertThat(FormerDialect.fromCurrent(query + "; END")).isEmpty();
+  }
 }

@@ -3,6 +3,7 @@ package io.sluice.cli.statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Finds the end of statements in text that comes in chunks. Strings are quoted with ' or ", names
@@ -22,6 +23,11 @@ public final class StatementSplitter {
 
   private static final String ROOT = "root.";
 
+  /** A continuous query before its END, which one semicolon may precede. */
+  private static final Pattern AWAITS_END =
+      Pattern.compile(
+          "(?i)\\s*+CREATE\\s++(?:CQ|CONTINUOUS)\\b[^;]*\\bBEGIN\\b[^;]*[^;\\s](?<!\\bEND)\\s*");
+
   private final StringBuilder text = new StringBuilder();
   private Mode mode = Mode.PLAIN;
 
@@ -40,7 +46,7 @@ public final class StatementSplitter {
     List<StatementText> complete = new ArrayList<>();
     for (int i = 0; i < more.length(); i++) {
       char c = more.charAt(i);
-      if (mode == Mode.PLAIN && c == ';') {
+      if (mode == Mode.PLAIN && c == ';' && !AWAITS_END.matcher(text).matches()) {
         take().ifPresent(complete::add);
       } else {
         readInside(c);

@@ -78,4 +78,12 @@ class StatementSplitterTest {
         .extracting(StatementText::text)
         .containsExactly("DELETE DATABASE root.`a b`.c--d", "FLUSH root.a");
   }
+
+  @Test
+  void oneSemicolonMayPrecedeTheEndOfAContinuousQuery() {
+    assertThat(
+            split("create cq a begin x;\nend; CREATE CQ b BEGIN x END ; CREATE CQ c BEGIN x; y; z"))
+        .containsExactly(
+            "create cq a begin x;\nend", "CREATE CQ b BEGIN x END", "CREATE CQ c BEGIN x; y", "z");
+  }
 }

@@ -82,6 +82,7 @@ final class ProvisioningScript {
     StringBuilder sql = new StringBuilder();
     int line = 1;
     int firstLine = 1;
+    Matcher beforeEnd = SqlComments.BEFORE_END.matcher(text);
     for (Matcher token = TOKEN.matcher(text); token.find(); ) {
       if (token.group().startsWith("--") && SqlComments.endsInPath(source.toString())) {
         source.append('-');
@@ -92,7 +93,7 @@ final class ProvisioningScript {
       String part = token.group("comment") == null ? token.group() : " ";
       if (token.group("unclosed") != null) {
         throw error(line, part + " is not closed");
-      } else if (part.equals(";")) {
+      } else if (part.equals(";") && !beforeEnd.region(token.start(), text.length()).lookingAt()) {
         endStatement(firstLine, source, sql);
       } else if (!source.isEmpty() || !part.isBlank()) {
         firstLine = source.isEmpty() ? line : firstLine;

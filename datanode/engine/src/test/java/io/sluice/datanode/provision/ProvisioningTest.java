@@ -174,4 +174,11 @@ class ProvisioningTest {
     run(SCRIPT);
     assertThat(created).hasSize(3);
   }
+
+  @Test
+  void aSemicolonBeforeEndSeparatesNoStatements() throws Exception {
+    assertThat(new ProvisioningScript("f", "CREATE CQ a BEGIN x;\nEND; y", ENVIRONMENT).steps())
+        .extracting(Step::sql)
+        .containsExactly("CREATE CQ a BEGIN x;\nEND", "y");
+  }
 }
