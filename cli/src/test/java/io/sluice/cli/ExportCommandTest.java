@@ -204,6 +204,23 @@ class ExportCommandTest {
   }
 
   @Test
+  void aNegativeLastValueStaysANumber() throws Exception {
+    from.answer(
+        "q",
+        new FakeTable(
+            true,
+            List.of("Timeseries", "Value", "DataType"),
+            List.of(TSDataType.TEXT, TSDataType.TEXT, TSDataType.TEXT),
+            List.of(
+                new FakeTable.Row(0, text("n"), text("-18.25"), text("DOUBLE")),
+                new FakeTable.Row(0, text("t"), text("-1"), text("TEXT")))));
+
+    assertThat(export("q", "--spreadsheet")).isZero();
+
+    assertThat(file).content().contains(",n,-18.25,DOUBLE", ",t,'-1,TEXT");
+  }
+
+  @Test
   void aNoteGoesToStandardError() throws Exception {
     from.answer("q", EVERYTHING);
     from.note("Use HOLD.");

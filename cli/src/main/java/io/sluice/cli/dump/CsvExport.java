@@ -13,10 +13,16 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.apache.tsfile.enums.TSDataType;
 
 /** Writes the rows of one query. For one run, on one thread. */
 public final class CsvExport {
+  private static final List<String> LAST_COLUMNS =
+      List.of(ResultRows.TIME_COLUMN, "Timeseries", "Value", "DataType");
+  private static final Pattern NUMBER_WITH_TYPE =
+      Pattern.compile("-?[\\d.]+(E-?\\d+)? (INT32|INT64|FLOAT|DOUBLE)");
+
   /** Spreadsheets know UTF-8 by it. */
   private static final char BYTE_ORDER_MARK = '\ufeff';
 
@@ -60,9 +66,10 @@ public final class CsvExport {
       throws IOException, RefusedException, UnreachableException {
     out.write(devices == null ? header(rows) : header(devices));
     long lines = 0;
+    boolean isLast = rows.names().equals(LAST_COLUMNS);
     while (rows.next()) {
       List<String> row = rows.texts(times);
-      guardOrCount(row, rows.types());
+      guardOrCount(row, isLast ? typesOfLast(row, rows.types()) : rows.types());
       if (devices == null) {
         out.write(row);
         lines++;
@@ -76,6 +83,12 @@ public final class CsvExport {
   /** How many of the written texts a spreadsheet would evaluate. */
   public long formulas() {
     return formulas;
+  }
+
+  /** SELECT LAST returns its numbers as text, with their type in the next column. */
+  private static List<TSDataType> typesOfLast(List<String> row, List<TSDataType> types) {
+    boolean isNumber = NUMBER_WITH_TYPE.matcher(row.get(2) + " " + row.get(3)).matches();
+    return isNumber ? List.of(types.get(0), types.get(1), TSDataType.DOUBLE, types.get(3)) : types;
   }
 
   private void guardOrCount(List<String> row, List<TSDataType> types) {

@@ -58,6 +58,7 @@ final class HttpService {
     NodeStatus status =
         new NodeStatus(
             cluster.nodeId(),
+            cluster.catalog::catalog,
             node.metrics.registry(),
             problems,
             new LastBackup(settings)::read,

@@ -33,6 +33,7 @@ import java.util.stream.Collectors;
 public final class RightsStatements {
   private static final String ALL = "ALL";
   private static final String ROOT = "root";
+  private static final int SERIES_NODES_MIN = 3;
 
   /** The privileges of IoTDB 1.2 that allow a part of what a later path privilege allows. */
   private static final Map<Privilege, Set<Privilege>> PREDECESSORS =
@@ -68,7 +69,25 @@ public final class RightsStatements {
     regions.refresh();
     return statement instanceof RightsStatement.RevokeOn revoke
         ? new StatementResult.Done(remaining(revoke))
-        : new StatementResult.Done();
+        : new StatementResult.Done(withoutSeries(statement));
+  }
+
+  /** Warns of a grant on a database or a site itself; empty for any other statement. */
+  private static String withoutSeries(RightsStatement statement) {
+    List<List<String>> patterns = List.of();
+    if (statement instanceof RightsStatement.Grant grant) {
+      patterns = grant.patterns();
+    } else if (statement instanceof RightsStatement.GrantOn grant) {
+      patterns = grant.patterns();
+    }
+    return patterns.stream()
+        .filter(nodes -> nodes.size() < SERIES_NODES_MIN && !nodes.contains("**"))
+        .findFirst()
+        .map(
+            nodes ->
+                "%1$s matches no series. To include those below it, use %1$s.**."
+                    .formatted(PathPattern.of(nodes)))
+        .orElse("");
   }
 
   /**

@@ -122,6 +122,11 @@ public final class Session implements AutoCloseable {
     return new SessionViews(services.savedViews(), account, this::list, audit);
   }
 
+  /** Returns what tells the session's user from an earlier or later one of the same name. */
+  public String accountId() {
+    return account.id();
+  }
+
   /** Returns the time zone in which the session reads and shows dates. */
   public ZoneId zone() {
     return zone;

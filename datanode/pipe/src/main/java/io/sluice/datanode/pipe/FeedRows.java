@@ -57,7 +57,7 @@ record FeedRows(long monotonicMs, long epochMs) {
     // The size of rows in memory is unknown.
     boolean sealed = report.backlog().bytes() > 0;
     long leftBytes = Math.max(1, report.backlog().bytes() - report.receivedBytes());
-    return sealed && report.bytesPerSecond() > 0
+    return sealed && report.connected() && report.bytesPerSecond() > 0
         ? OptionalLong.of(1 + (leftBytes - 1) / report.bytesPerSecond())
         : OptionalLong.empty();
   }

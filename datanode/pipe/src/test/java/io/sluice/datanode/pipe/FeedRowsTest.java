@@ -20,6 +20,7 @@ class FeedRowsTest {
   private static final long EPOCH_MS = 1_700_000_000_000L;
 
   private long receivedBytes;
+  private boolean connected = true;
 
   private FeedDetails row(
       long position, long last, Backlog backlog, long rate, long caughtUpAtMs, Trouble trouble) {
@@ -32,7 +33,7 @@ class FeedRowsTest {
                 "root.a",
                 Health.NORMAL,
                 new HostPort("10.0.0.1", 6667),
-                true,
+                connected,
                 position,
                 last,
                 MONOTONIC_MS - 2_000,
@@ -82,6 +83,13 @@ class FeedRowsTest {
     receivedBytes = 900;
     assertThat(row(5, 6, new Backlog(1, 1_000, EPOCH_MS, 0), 10, 0, null).getSecondsToGo())
         .isEqualTo(10);
+  }
+
+  @Test
+  void anEarlierRateGivesNoEstimateWithoutAConnection() {
+    connected = false;
+    assertThat(row(5, 6, new Backlog(1, 1_000, EPOCH_MS, 0), 10, 0, null).isSetSecondsToGo())
+        .isFalse();
   }
 
   @Test

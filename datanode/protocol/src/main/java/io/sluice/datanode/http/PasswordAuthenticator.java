@@ -9,6 +9,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.session.Session;
 import io.sluice.datanode.session.Sessions;
+import java.net.URLDecoder;
 import java.util.Base64;
 import java.util.Locale;
 
@@ -20,6 +21,9 @@ import java.util.Locale;
  * cheap, because the node remembers a password that has matched the user's current verifier.
  */
 public final class PasswordAuthenticator implements Authenticator {
+  /** Repeats the user's name in URL encoding, so that the name can have a colon. */
+  private static final String USER_HEADER = "X-User";
+
   private final Sessions sessions;
 
   /** Creates an authenticator for the users of the cluster. */
@@ -54,11 +58,20 @@ public final class PasswordAuthenticator implements Authenticator {
           "The request has no credentials. Use Basic authentication or the token user:password.");
     }
     String pair = userAndPassword(header);
-    int colon = pair.indexOf(':');
-    if (colon < 0) {
+    String named = head.headers().get(USER_HEADER);
+    String user = named == null ? pair.split(":", 2)[0] : decoded(named);
+    if (!pair.startsWith(user + ":")) {
       throw malformed();
     }
-    return new Credentials(pair.substring(0, colon), pair.substring(colon + 1));
+    return new Credentials(user, pair.substring(user.length() + 1));
+  }
+
+  private static String decoded(String user) throws HttpException {
+    try {
+      return URLDecoder.decode(user, UTF_8);
+    } catch (IllegalArgumentException e) {
+      throw malformed();
+    }
   }
 
   private static String userAndPassword(String header) throws HttpException {

@@ -25,6 +25,9 @@ record ComparisonSummary(
     List<RegionReport> repaired,
     List<RegionReport> verified,
     TimePrecision precision) {
+  static final String EXTRA_ROWS =
+      "a repair leaves extra rows, so delete them at the receiver if they are wrong";
+
   Outcome outcome(Directive.Request request) {
     if (verified.isEmpty()) {
       return Outcome.of(
@@ -90,6 +93,9 @@ record ComparisonSummary(
                             sum(verified, RowDifference::changed),
                             sum(verified, RowDifference::extra),
                             first.part().device())));
+    if (sum(verified, RowDifference::extra) > 0) {
+      parts.add(EXTRA_ROWS);
+    }
     addCount(parts, report -> report.leftOut().size(), " quarantined series");
     addCount(parts, RegionReport::corruptFiles, " corrupt files at the receiver");
     addCount(parts, RegionReport::unsettled, " runs of rows that kept changing");

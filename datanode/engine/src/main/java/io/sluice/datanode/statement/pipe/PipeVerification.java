@@ -329,6 +329,9 @@ public final class PipeVerification {
             ": %,d rows of %,d devices compared with %s, %,d bytes exchanged"
                 .formatted(
                     report.rows(), report.devices(), report.receiver(), report.exchangedBytes()));
+    if (report.differences().stream().anyMatch(difference -> difference.extra() > 0)) {
+      text.append("; ").append(ComparisonSummary.EXTRA_ROWS);
+    }
     if (!report.leftOut().isEmpty()) {
       text.append("; held back and not compared: ").append(names(report.leftOut()));
     }

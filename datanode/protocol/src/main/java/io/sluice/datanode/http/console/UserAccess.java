@@ -39,6 +39,7 @@ public final class UserAccess {
         privileges.add(privilege.name());
       }
     }
+    json.put("accountId", session.accountId());
     json.put("timestampPrecision", session.precision().word());
     // Other users would learn how to become root.
     if (session.has(Privilege.GRANT_USER_PRIVILEGE)) {

@@ -42,8 +42,10 @@ record Link(
    * The parameters that only {@code windows.csv} has.
    *
    * @param wide whether each series has its own columns instead of its own rows
+   * @param marksHeld whether the table says which series are held
    */
-  record Windowing(GroupBy.Windows windows, Aggregates aggregates, boolean wide) {}
+  record Windowing(
+      GroupBy.Windows windows, Aggregates aggregates, boolean wide, boolean marksHeld) {}
 
   /** Parses a link without reading any data, or throws an error with status 400. */
   static Link parse(Table table, RequestHead head, TimePrecision precision, Instant now)
@@ -57,7 +59,8 @@ record Link(
             ? new Windowing(
                 times.windows(),
                 Aggregates.parse(parameters, times, holding),
-                parameters.chosen("layout", "long", "wide"))
+                parameters.chosen("layout", "long", "wide"),
+                parameters.chosen("mark_held", "false", "true"))
             : null;
     String agent = head.headers().get("User-Agent", "");
     boolean fixedColumns =

@@ -23,6 +23,7 @@ enum Table {
       "hold",
       "layout",
       "columns",
+      "mark_held",
       "method",
       "max_gap",
       "tolerance",

@@ -69,8 +69,8 @@ final class WindowTable {
       throws StatusException {
     body.beginRow(CellFormat.TIME)
         .add(CellFormat.NAMES)
-        .add(functions.stream().map(WindowFunction::word).toList())
-        .endRow();
+        .add(functions.stream().map(WindowFunction::word).toList());
+    endLongRow("held");
     expectPerWindow(
         series.stream()
             .mapToLong(one -> (long) ROW_BYTES_MIN + format.names(one).length() + functions.size())
@@ -96,9 +96,16 @@ final class WindowTable {
       for (int row = 0; row < results.block().getPositionCount(); row++) {
         body.beginRow(format.time(results.block().getTimeByIndex(row))).add(names);
         addValues(batch.series(), index, results, row);
-        body.endRow();
+        endLongRow(Boolean.toString(isHeld(batch.hold())));
       }
     }
+  }
+
+  private void endLongRow(String held) throws StatusException {
+    if (windowing.marksHeld()) {
+      body.add(held);
+    }
+    body.endRow();
   }
 
   private void writeWide(List<SeriesInfo> series, Function<SeriesInfo, Hold> holds)
@@ -111,8 +118,10 @@ final class WindowTable {
     body.beginRow(CellFormat.TIME);
     for (SeriesInfo one : series) {
       String path = one.key().path();
+      String mark = windowing.marksHeld() && isHeld(holds.apply(one)) ? " (held)" : "";
       for (WindowFunction function : functions) {
-        body.add(format.name(functions.size() == 1 ? path : function.word() + "(" + path + ")"));
+        String title = functions.size() == 1 ? path : function.word() + "(" + path + ")";
+        body.add(format.name(title + mark));
       }
     }
     body.endRow();

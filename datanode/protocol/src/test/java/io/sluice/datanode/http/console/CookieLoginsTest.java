@@ -143,4 +143,14 @@ class CookieLoginsTest extends HttpFixture {
     assertThat(status(second)).isEqualTo(200);
     assertThat(status(ann)).isEqualTo(200);
   }
+
+  @Test
+  void aUserWithAColonLogsInByRepeatingTheName() throws Exception {
+    nonQuery("create user `jo:hn` 'a:password'");
+    String authorization = basic("jo:hn", "a:password");
+
+    assertThat(status("Authorization", authorization, "X-User", "jo%3Ahn")).isEqualTo(200);
+    assertThat(status("Authorization", authorization, "X-User", "root")).isEqualTo(401);
+    assertThat(status("Authorization", authorization, "X-User", "%")).isEqualTo(401);
+  }
 }

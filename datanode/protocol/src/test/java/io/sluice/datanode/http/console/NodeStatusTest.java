@@ -6,9 +6,13 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.common.node.NodeProblems;
 import io.sluice.common.rights.Privilege;
+import io.sluice.common.rpc.Catalog;
+import io.sluice.common.rpc.ConfigNodeLocation;
+import io.sluice.common.rpc.Endpoint;
 import io.sluice.datanode.http.HttpFixture;
 import java.net.http.HttpResponse;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -21,6 +25,14 @@ class NodeStatusTest extends HttpFixture {
     extraRoutes.add(
         new NodeStatus(
                 7,
+                () ->
+                    new Catalog()
+                        .setConfigNodes(
+                            List.of(
+                                new ConfigNodeLocation()
+                                    .setId(3)
+                                    .setInternal(new Endpoint("host", 9))))
+                        .setDataNodes(List.of()),
                 counters,
                 new NodeProblems(),
                 () -> Optional.of(Instant.ofEpochMilli(1_000)),
@@ -42,6 +54,9 @@ class NodeStatusTest extends HttpFixture {
 
     assertThat(getAsAnn().body())
         .contains(
-            "\"lastBackupAgeMs\":4000", "\"mqttConnections\":null", "\"mqttStoredMessages\":3");
+            "\"lastBackupAgeMs\":4000",
+            "\"mqttConnections\":null",
+            "\"mqttStoredMessages\":3",
+            "{\"type\":\"ConfigNode\",\"id\":3,\"host\":\"host\",\"port\":9}");
   }
 }

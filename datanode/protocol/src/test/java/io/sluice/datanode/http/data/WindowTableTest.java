@@ -358,4 +358,17 @@ class WindowTableTest extends LinkFixture {
         .hasSize(2 * names.size())
         .containsOnly("7.0");
   }
+
+  @Test
+  void aTableCanSayWhichSeriesAreHeld() throws Exception {
+    insert("a", "INT32", "1", "5", "6");
+    insert("b", "INT32", "1", "5", "6");
+    run("ALTER TIMESERIES root.b.d.s SET SAMPLING ON CHANGE");
+    String link = "windows.csv?series=root.*.d.s&mark_held=true" + MORNING;
+
+    assertThat(columns(link, "avg", "held"))
+        .containsExactly("4.0|false", "|false", "4.5|true", "6.0|true");
+    assertThat(lines(link + "&layout=wide").get(0))
+        .isEqualTo("time,utc_offset,root.a.d.s,root.b.d.s (held)");
+  }
 }
