@@ -4,6 +4,7 @@ import { fetchAccess } from "./api.js";
 
 /** @type {string[]} */
 let granted = [];
+let account = "";
 
 /**
  * Also learns the precision of timestamps. No page is shown before this has succeeded.
@@ -12,6 +13,7 @@ let granted = [];
 export async function loadAccess(signal) {
   const access = await fetchAccess(signal);
   granted = access.privileges;
+  account = access.accountId;
   setPrecision(access.timestampPrecision);
   return access;
 }
@@ -22,6 +24,11 @@ export async function loadAccess(signal) {
  */
 export function may(...privileges) {
   return privileges.every((privilege) => granted.includes(privilege));
+}
+
+/** Returns what tells the user from an earlier one of the same name. */
+export function accountId() {
+  return account;
 }
 
 /** Returns whether the user may run SHOW CLUSTER. */

@@ -116,7 +116,10 @@ export async function logIn(user, password) {
  */
 function passwordHeader(user, password) {
   const bytes = new TextEncoder().encode(`${user}:${password}`);
-  return { Authorization: `Basic ${btoa(String.fromCharCode(...bytes))}` };
+  return {
+    Authorization: `Basic ${btoa(String.fromCharCode(...bytes))}`,
+    "X-User": encodeURIComponent(user),
+  };
 }
 
 /** Ends the login. The browser forgets it even if the node cannot be reached. */
@@ -193,6 +196,7 @@ export function fetchHistory(pipe, signal) {
 /**
  * @typedef {object} Access
  * @property {string[]} privileges
+ * @property {string} accountId
  * @property {import("../sql/timestamps.js").Precision} timestampPrecision
  * @property {boolean} [defaultRootPassword]
  */
@@ -209,6 +213,7 @@ export function fetchAccess(signal) {
  * The state of the DataNode that serves the console. A figure of a disabled MQTT service is null.
  * @typedef {object} NodeStatus
  * @property {number} dataNodeId
+ * @property {{type: string, id: number, host: string, port: number}[]} nodes all that it knows
  * @property {number} freeDiskBytes
  * @property {number} totalDiskBytes
  * @property {number | null} lastBackupAgeMs

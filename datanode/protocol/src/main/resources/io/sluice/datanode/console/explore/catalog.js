@@ -7,7 +7,7 @@ import { compareNames } from "../ui/table.js";
 /**
  * @typedef {{path: string, isSeries: boolean}} Entry
  * @typedef {{time: string, value: string, type: string}} LastPoint
- * @typedef {{path: string, unit: string, description: string}} Details
+ * @typedef {{path: string, type: string, unit: string, description: string}} Details
  */
 
 /**
@@ -85,6 +85,7 @@ export async function loadDetails(path, limit, signal) {
     const properties = { ...JSON.parse(row.Tags ?? "{}"), ...JSON.parse(row.Attributes ?? "{}") };
     return {
       path: row.Timeseries ?? "",
+      type: row.DataType ?? "",
       unit: String(properties.unit ?? "").slice(0, UNIT_CHARS_MAX),
       description: String(properties.description ?? row.Alias ?? ""),
     };

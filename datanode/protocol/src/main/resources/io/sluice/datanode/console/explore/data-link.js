@@ -9,6 +9,7 @@ import { addDays } from "./typed-range.js";
  * @property {import("./time-range.js").TimeRange} range
  * @property {import("../ui/chart.js").Interval} interval for which the range stands at the moment
  * @property {string} hold
+ * @property {number} now by the server's clock, when the chart was loaded
  */
 
 /**
@@ -17,12 +18,16 @@ import { addDays } from "./typed-range.js";
  * @property {string[]} functions
  * @property {boolean} wide
  * @property {boolean} decimalComma
+ * @property {boolean} isFile whether the table is downloaded once, and not refreshed
  */
 
 const DAY_MS = 86_400_000;
 
-/** The link for all points has no end if the last of them is this close to now. */
-const GROWING_MS = 60_000;
+/** Series count as live for as long after their last point as they have lasted, and at least for this long. */
+const LIVE_MS_MIN = 3_600_000;
+
+/** The clock of a source can be this far ahead. */
+const AHEAD_MS_MAX = 60_000;
 
 /** The lengths of windows in ascending order, by the parameter `every`. */
 export const WINDOWS = new Map([
@@ -66,24 +71,34 @@ export function wholeWindows({ from, to }, every) {
 }
 
 /**
- * Returns the part of a link after `/data/`. A range that follows the clock also does so in the link.
+ * Returns whether the link of a chart has no end. That of all points would otherwise miss the later ones.
+ * @param {Shown} shown
+ */
+export function followsClock({ range, interval: { from, to }, now }) {
+  return range === ALL
+    ? to < now + AHEAD_MS_MAX && now - to < Math.max(to - from, LIVE_MS_MIN)
+    : typeof range === "string";
+}
+
+/**
+ * Returns the part of a link after `/data/`.
  * @param {Shown} shown
  * @param {TableOptions} options
  */
-export function dataLink(
-  { sources, range, interval, hold },
-  { every, functions, wide, decimalComma },
-) {
+export function dataLink(shown, { every, functions, wide, decimalComma, isFile }) {
+  const { sources, range, interval, hold } = shown;
   const [from = "", to = ""] = Object.values(wholeWindows(interval, every)).map(
     (time) => new Date(time).toJSON() ?? String(time),
   );
-  const isGrowing = range === ALL && Math.abs(Date.now() - interval.to) < GROWING_MS;
+  const isGrowing = !isFile && followsClock(shown);
   const isRelative = typeof range === "string" && range !== ALL;
   const parameters = {
     from: isRelative ? `-${range}` : from,
     ...(!isRelative && !isGrowing && { to }),
     ...(every && { every, functions: functions.join(",") }),
     ...(every && wide && { layout: "wide" }),
+    // A changed title would break the program that refreshes a link.
+    ...(every && isFile && { mark_held: "true" }),
     hold,
     zone: browserZone(),
     ...(decimalComma && { decimal: "comma" }),

@@ -4,6 +4,7 @@ import { followHistory } from "../app/route.js";
 import { splitPath } from "../sql/quote.js";
 import { button } from "../ui/controls.js";
 import { h, render } from "../ui/dom.js";
+import { formatCount } from "../ui/format.js";
 import { Poller } from "../ui/poller.js";
 import { emptyState, notice, pollerState } from "../ui/states.js";
 import { openDownload } from "./download.js";
@@ -134,8 +135,10 @@ export function explorePage(parameters, signal) {
 
   function download() {
     if (charts.value) {
-      const sources = [...new Set(selection.readable.map(({ source }) => source))];
-      openDownload(view.name, { ...charts.value, sources }, [...charts.value.trends.values()]);
+      const omitted = selection.unavailable(view.series);
+      const sources = view.series.filter((source) => !omitted.includes(source));
+      const types = selection.series.map(({ type }) => type).filter(Boolean);
+      openDownload(view.name, { ...charts.value, sources }, { types, omitted });
     }
   }
 
@@ -167,15 +170,19 @@ export function explorePage(parameters, signal) {
         change({ range }),
       ),
     );
-    toolbar.show(view, sites.choices(view.series), isCurrent && selection.readable.length > 0);
+    toolbar.show(
+      view,
+      sites.choices(view.series),
+      isCurrent && selection.unavailable(view.series).length < view.series.length,
+    );
     render(
       state,
       isEmpty ? nothingSelected() : pollerState(charts),
       !isEmpty &&
-        selection.isCut &&
+        selection.total > SERIES_MAX &&
         notice(
           "info",
-          `A view can draw ${SERIES_MAX} series, so some sites are missing. A download has all sites.`,
+          `Only ${SERIES_MAX} of ${formatCount(selection.total)} series are drawn. Click a missing one in the list to draw it. A download has all of them.`,
         ),
     );
   }

@@ -4,12 +4,13 @@ import { toMs } from "../sql/timestamps.js";
 import { formatDuration } from "../ui/format.js";
 import { compareNames } from "../ui/table.js";
 import { loadDetails, loadLastPoints } from "./catalog.js";
-import { ALL_SITES, siteOf } from "./sites.js";
+import { ALL_SITES, siteOf, SITES_MAX, tagOf } from "./sites.js";
 
 /**
  * @typedef {object} Series
  * @property {string} path
  * @property {number} color
+ * @property {string} type "" if it does not exist
  * @property {string} unit "" if it has none
  * @property {string} description
  * @property {string} source the path or pattern of the view that selects it
@@ -43,8 +44,8 @@ export class Selection {
   /** @type {Series[]} */
   series = [];
 
-  /** Whether the view selects more series than are drawn. */
-  isCut = false;
+  /** The number of series that the view selects, which can be more than are drawn. */
+  total = 0;
 
   /** @type {Map<string, import("./catalog.js").Details[]>} */
   #bySource = new Map();
@@ -61,22 +62,34 @@ export class Selection {
   }
 
   /**
-   * Returns the paths of a view with one series added or removed. At the limit, a new one replaces the oldest.
+   * Returns the paths of a view with one series added or removed. At the limit, a new one comes first, so that it is drawn.
    * @param {string[]} sources
    * @param {string} path
    */
   toggled(sources, path) {
-    const source = this.find(path)?.source;
-    if (source === undefined && !sources.includes(path)) {
-      const isFull = Math.max(this.series.length, sources.length) >= SERIES_MAX;
-      return [...(isFull ? this.series.map((one) => one.path).slice(1) : sources), path];
+    const drawn = this.find(path);
+    if (!drawn && this.total >= SERIES_MAX) {
+      return [path, ...sources.filter((one) => one !== path)];
     }
-    const expanded = sources.flatMap((one) =>
-      siteOf(one) === ALL_SITES && this.#bySource.get(one)?.some((found) => found.path === path)
-        ? this.series.filter((series) => series.source === one).map((series) => series.path)
-        : [one],
-    );
-    return expanded.filter((one) => one !== path && one !== source);
+    if (!drawn && !sources.includes(path)) {
+      return [...sources, path];
+    }
+    const expanded = sources.flatMap((source) => {
+      const paths = this.#bySource.get(source)?.map((one) => one.path) ?? [];
+      return siteOf(source) === ALL_SITES && paths.includes(path) ? paths : [source];
+    });
+    return [...new Set(expanded)].filter((one) => one !== path && one !== drawn?.source);
+  }
+
+  /**
+   * Returns those paths of a view that a table cannot have, because they do not exist or cannot be read.
+   * @param {string[]} sources
+   */
+  unavailable(sources) {
+    return sources.filter((source) => {
+      const own = this.series.filter((series) => series.source === source);
+      return own.length > 0 && own.every(({ type, failure }) => type === "" || failure);
+    });
   }
 
   /**
@@ -89,20 +102,16 @@ export class Selection {
       this.#bySource.clear();
       this.#forgottenAt = Date.now();
     }
-    const found = await Promise.all(sources.map((source) => this.#resolve(source, signal)));
+    const resolved = drawable(sources, (source) => source);
+    const found = await Promise.all(resolved.map((source) => this.#resolve(source, signal)));
     const all = [...Map.groupBy(found.flat(), ({ path }) => path).values()].flatMap((same) =>
       same.slice(0, 1),
     );
-    // Beyond the limit, each pattern loses its last sites, so that every tag remains.
-    const position = new Map(found.flatMap((own) => own.map((one, i) => [one, i])));
-    const kept = all
-      .toSorted((a, b) => (position.get(a) ?? 0) - (position.get(b) ?? 0))
-      .slice(0, SERIES_MAX);
-    const series = this.#colored(all.filter((one) => kept.includes(one)));
+    const series = this.#colored(drawable(all, ({ path }) => path));
     const now = series.length > 0 ? await loadLast(series, signal) : undefined;
     signal.throwIfAborted();
     this.series = series;
-    this.isCut = all.length > SERIES_MAX;
+    this.total = all.length + sources.length - resolved.length;
     return now ?? Date.now();
   }
 
@@ -113,14 +122,14 @@ export class Selection {
   async #resolve(source, signal) {
     const found =
       this.#bySource.get(source) ??
-      (await loadDetails(source, SERIES_MAX + 1, signal).catch(ifRefused));
+      (await loadDetails(source, SITES_MAX, signal).catch(ifRefused)).sort((a, b) =>
+        compareNames(a.path, b.path),
+      );
     if (found.length > 0) {
       this.#bySource.set(source, found);
     }
     const details =
-      found.length > 0
-        ? found.toSorted((a, b) => compareNames(a.path, b.path))
-        : [{ path: source, unit: "", description: "" }];
+      found.length > 0 ? found : [{ path: source, type: "", unit: "", description: "" }];
     return details.map((one) => ({ ...one, source }));
   }
 
@@ -134,6 +143,21 @@ export class Selection {
     const free = [...Array(SERIES_MAX).keys()].filter((color) => !kept.includes(color));
     return all.map((series, i) => ({ ...series, color: kept[i] ?? free.shift() ?? 0 }));
   }
+}
+
+/**
+ * Returns as many items as a view can draw. Beyond that, each tag loses its last sites, so that every tag remains.
+ * @template T
+ * @param {T[]} items
+ * @param {(item: T) => string} pathOf
+ */
+function drawable(items, pathOf) {
+  const byTag = Map.groupBy(items, (item) => tagOf(pathOf(item)));
+  const ranked = [...byTag.values()]
+    .flatMap((sites) => [...sites.entries()])
+    .sort(([a], [b]) => a - b);
+  const kept = new Set(ranked.slice(0, SERIES_MAX).map(([, item]) => item));
+  return items.filter((item) => kept.has(item));
 }
 
 /**

@@ -4,9 +4,9 @@ import { toMs } from "../sql/timestamps.js";
 import { swatch } from "../ui/colors.js";
 import { button, iconButton } from "../ui/controls.js";
 import { h, render } from "../ui/dom.js";
-import { formatAge, formatElapsed, formatTimestamp, plural } from "../ui/format.js";
+import { formatAge, formatElapsed, formatLength, formatTimestamp, plural } from "../ui/format.js";
 import { errorNotice, notice } from "../ui/states.js";
-import { lengthText, showGaps } from "./gaps.js";
+import { showGaps } from "./gaps.js";
 import { naming, toLines, valueText } from "./lines.js";
 import { showPoints } from "./point-list.js";
 import { ageIfOld } from "./selection.js";
@@ -188,7 +188,7 @@ export class SeriesPanel {
 
 /** @param {import("./trends.js").Trend} trend */
 function samplingText({ onChange, intervalMs, samplingSetBy }) {
-  const rate = intervalMs > 0 ? `every ${lengthText(intervalMs)}` : "without an interval";
+  const rate = intervalMs > 0 ? `every ${formatLength(intervalMs)}` : "without an interval";
   const setBy = samplingSetBy === "automatic" ? samplingSetBy : `set by ${samplingSetBy}`;
   return `${onChange ? "Sent on change" : `Sampled ${rate}`} (${setBy})`;
 }

@@ -6,7 +6,7 @@ import { loadDetails } from "./catalog.js";
 /** The site in a pattern that selects a tag at all sites. */
 export const ALL_SITES = "*";
 
-const SITES_MAX = 2000;
+export const SITES_MAX = 2000;
 const AGE_MS_MAX = 60_000;
 
 /** @param {string} path */
@@ -15,7 +15,7 @@ export function siteOf(path) {
 }
 
 /** @param {string} path */
-function tagOf(path) {
+export function tagOf(path) {
   return splitPath(path).slice(2).join(".");
 }
 

@@ -2,7 +2,7 @@
 import { iconButton, segments } from "../ui/controls.js";
 import { h } from "../ui/dom.js";
 import { formatSecond, formatTime } from "../ui/format.js";
-import { offsetIfRepeated, parseTypedRange, TYPED_RANGE_HELP } from "./typed-range.js";
+import { parseTypedRange, TYPED_RANGE_HELP } from "./typed-range.js";
 
 /**
  * @typedef {import("../ui/chart.js").Interval} Interval
@@ -17,6 +17,7 @@ export const RECENT = "15m";
 
 const MINUTE = 60_000;
 const INTERVAL_MS_MIN = 10;
+const FIELD_CHARS_MIN = 30;
 
 /** The largest timestamp that a browser can convert to a date. */
 const TIME_MAX = 8.64e15;
@@ -98,6 +99,17 @@ export function rangeControls(range, shown, onChange) {
   ];
 }
 
+/**
+ * Returns an interval as the user can type it. The end has no date if it is that of the start.
+ * @param {Interval} interval
+ */
+function intervalText({ from, to }) {
+  const [first = "", last = ""] = [from, to].map((time) =>
+    to - from < MINUTE ? formatTime(time) : formatSecond(time),
+  );
+  return `${first} to ${last.replace(`${first.split(" ")[0]} `, "")}`;
+}
+
 /** The field that shows a fixed range, and in which the user can type one. */
 export class RangeField {
   #input = h("input", {
@@ -126,14 +138,8 @@ export class RangeField {
 
   /** @param {TimeRange | null} range */
   show(range) {
-    const ends = range && typeof range === "object" ? [range.from, range.to] : [];
-    const [from = 0, to = 0] = ends;
-    this.#input.value = ends
-      .map(
-        (time) =>
-          (to - from < MINUTE ? formatTime(time) : formatSecond(time)) + offsetIfRepeated(time),
-      )
-      .join(" to ");
+    this.#input.value = range && typeof range === "object" ? intervalText(range) : "";
+    this.#input.size = Math.max(FIELD_CHARS_MIN, this.#input.value.length);
     this.#input.setCustomValidity("");
   }
 }

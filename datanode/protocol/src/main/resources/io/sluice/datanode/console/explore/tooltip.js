@@ -2,7 +2,8 @@
 import { toMs } from "../sql/timestamps.js";
 import { swatch } from "../ui/colors.js";
 import { h } from "../ui/dom.js";
-import { formatAge, formatDuration, formatSecond, formatTimestamp } from "../ui/format.js";
+import { formatAge, formatDuration, formatTimestamp } from "../ui/format.js";
+import { periodText } from "./gaps.js";
 import { fullLabel, valueText } from "./lines.js";
 import { touching } from "./trends.js";
 
@@ -114,10 +115,9 @@ function notes({ line, span, gap }, start, now) {
     notes.push("Unchanged since the start of the range");
   }
   if (gap && !line.earlier) {
-    const [from, to] = [gap.from, gap.to].map((time) => formatSecond(Math.floor(time)));
     notes.push(
       gap.exact
-        ? `Unknown from ${from} to ${to}`
+        ? `Unknown ${periodText(gap)}`
         : `Unknown for ${formatDuration(Math.ceil(gap.ms / 1000))}. Zoom in to see when.`,
     );
   }

@@ -2,7 +2,6 @@
 import { nodeName, splitPath } from "../sql/quote.js";
 import { loadChildren, searchSeries } from "./catalog.js";
 import { shortName } from "./lines.js";
-import { SERIES_MAX } from "./selection.js";
 import { ALL_SITES, pathAt } from "./sites.js";
 
 /**
@@ -161,7 +160,5 @@ export class TreeModel {
  * @param {import("./catalog.js").Group} group
  */
 export function sourcesOf({ suffix, sites, count, complete }) {
-  return (complete && count > 1 ? [ALL_SITES] : sites.slice(0, SERIES_MAX)).map((site) =>
-    pathAt(site, suffix),
-  );
+  return (complete && count > 1 ? [ALL_SITES] : sites).map((site) => pathAt(site, suffix));
 }

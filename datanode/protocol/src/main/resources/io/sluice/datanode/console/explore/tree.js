@@ -196,7 +196,9 @@ export class SeriesTree {
       event.stopPropagation();
       this.#options.onDraw(sourcesOf(group));
     };
-    return h("button", { tabindex: -1, onclick }, `Draw ${formatCount(group.count)} sites`);
+    const { complete, count, sites } = group;
+    const share = complete || sites.length === count ? "" : `${sites.length} of `;
+    return h("button", { tabindex: -1, onclick }, `Draw ${share}${formatCount(count)} sites`);
   }
 
   /** @param {TreeRow} row */

@@ -24,7 +24,13 @@ import { tickMs } from "../sql/timestamps.js";
 
 /**
  * A time in which a value is unknown, or which contains `ms` of such time.
- * @typedef {{from: number, to: number, ms: number, exact: boolean}} Gap
+ * @typedef {object} Gap
+ * @property {number} from
+ * @property {number} to
+ * @property {number} ms
+ * @property {boolean} exact whether all of it is unknown
+ * @property {boolean} [beganEarlier] whether the start of the chart cuts it
+ * @property {"now" | "later"} [continues] if the present or the end of the chart cuts it
  */
 
 /**
@@ -75,7 +81,10 @@ export async function loadTrends(paths, { interval, shiftMs, windows, hold, now 
       const start = trend.beganEarlier ? interval.from : (spans[0]?.from ?? interval.to);
       const gaps = trend.refusal
         ? []
-        : findGaps(spans, { ...interval, from: start }, now + shiftMs);
+        : findGaps(spans, { ...interval, from: start }, now + shiftMs).map((gap) => ({
+            ...gap,
+            beganEarlier: gap.from <= interval.from,
+          }));
       const intervalMs = Number(trend.interval) * tickMs();
       const horizonMs = Number(trend.horizon) * tickMs() + shiftMs;
       return [path, { ...trend, intervalMs, horizonMs, spans, gaps }];
@@ -144,6 +153,10 @@ function findGaps(spans, interval, now) {
     covered = to;
   }
   add(covered, end, end - covered);
+  const last = gaps.at(-1);
+  if (last && last.to >= end) {
+    last.continues = end === now ? "now" : "later";
+  }
   return gaps.filter(({ from, to }) => to < now || now - from > USUAL_DELAY_MS);
 }
 

@@ -8,8 +8,10 @@ export const TYPED_RANGE_HELP =
   'Type a time or a range, such as "Tuesday 03:10", "2026-03-03 08:00 to 09:30" or "now-2h to now".';
 
 const WEEKDAYS = ["sunday", "monday", "tuesday", "wednesday", "thursday", "friday", "saturday"];
-const CLOCK = /(?:^|[\st])(\d{1,2}):(\d\d)(?::(\d\d)(?:\.(\d{1,3}))?)?(?:\s|$)/;
-const OFFSET = /\s([+-])(\d\d):(\d\d)$/;
+
+/** A time of day, and its optional zone: UTC, or the sign, hours and minutes of an offset. */
+const CLOCK =
+  /(?:^|[\st])(\d{1,2}):(\d\d)(?::(\d\d)(?:[.,](\d{1,9}))?)?(?:\s*(z|utc|([+-])(\d\d):?(\d\d)))?(?:\s|$)/;
 const RELATIVE = /^now(?:\s*-\s*(\d{1,6})([smhd]))?$/;
 
 /** @type {Record<string, number>} */
@@ -44,7 +46,7 @@ export function parseTypedRange(text, now) {
       : { from: first.from - AROUND_MS, to: first.to + AROUND_MS };
   }
   let last = parseMoment(end, now, first.from);
-  if (last && last.to < first.from && /^[\d:.]+$/.test(end)) {
+  if (last && last.to < first.from && /^\d{1,2}:/.test(end)) {
     // As in "Monday 22:00 to 06:00".
     last = parseMoment(end, now, addDays(new Date(first.from), 1).getTime());
   }
@@ -59,14 +61,6 @@ export function parseTypedRange(text, now) {
  * @returns {import("../ui/chart.js").Interval | null}
  */
 function parseMoment(text, now, usualDay) {
-  const offset = OFFSET.exec(text);
-  if (offset) {
-    const local = parseMoment(text.slice(0, offset.index), now, usualDay);
-    const minutes = Number(`${offset[1]}1`) * (60 * Number(offset[2]) + Number(offset[3]));
-    const time =
-      local && local.from - (new Date(local.from).getTimezoneOffset() + minutes) * 60_000;
-    return time === null ? null : { from: time, to: time };
-  }
   const relative = RELATIVE.exec(text);
   if (relative) {
     const time = now - Number(relative[1] ?? 0) * (UNIT_MS[relative[2] ?? ""] ?? 0);
@@ -84,9 +78,35 @@ function parseMoment(text, now, usualDay) {
   if (!clock) {
     return { from: day.setHours(0, 0, 0, 0), to: addDays(day, 1).getTime() - 1 };
   }
+  const time = timeOn(day, clock);
+  return time === null ? null : { from: time, to: time };
+}
+
+/**
+ * @param {Date} day
+ * @param {RegExpExecArray} clock a match of {@link CLOCK}
+ */
+function timeOn(day, clock) {
   const [hours = 0, minutes = 0, seconds = 0] = clock.slice(1, 4).map((part) => Number(part ?? 0));
-  const time = day.setHours(hours, minutes, seconds, Number((clock[4] ?? "").padEnd(3, "0")));
-  return hours < 24 && minutes < 60 && seconds < 60 ? { from: time, to: time } : null;
+  const [fraction = "", zone, sign = "+", zoneHours = 0, zoneMinutes = 0] = clock.slice(4);
+  const ms = Number(fraction.padEnd(3, "0").slice(0, 3));
+  const isEndOfDay = hours === 24 && minutes + seconds + ms === 0;
+  if ((hours > 23 && !isEndOfDay) || minutes > 59 || seconds > 59) {
+    return null;
+  }
+  if (!zone) {
+    return day.setHours(hours, minutes, seconds, ms);
+  }
+  const ahead = Number(`${sign}1`) * (60 * Number(zoneHours) + Number(zoneMinutes));
+  return Date.UTC(
+    day.getFullYear(),
+    day.getMonth(),
+    day.getDate(),
+    hours,
+    minutes - ahead,
+    seconds,
+    ms,
+  );
 }
 
 /**
@@ -112,18 +132,4 @@ function parseDay(text, now) {
  */
 export function addDays(date, days) {
   return new Date(new Date(date).setDate(date.getDate() + days));
-}
-
-/**
- * Returns the offset that must follow a time which the clocks show twice, and otherwise "".
- * @param {number} time
- */
-export function offsetIfRepeated(time) {
-  const offset = (/** @type {number} */ at) => -new Date(at).getTimezoneOffset();
-  const [own, hour] = [offset(time), 3_600_000];
-  if (offset(time - hour) <= own && offset(time + hour) >= own) {
-    return "";
-  }
-  const clock = new Date(Math.abs(own) * 60_000).toJSON()?.slice(11, 16);
-  return clock ? ` ${own < 0 ? "-" : "+"}${clock}` : "";
 }

@@ -1,5 +1,4 @@
 /** @file What the Explore page shows, and its form in the URL and in a saved view. */
-import { SERIES_MAX } from "./selection.js";
 import { parseRange, rangeText } from "./time-range.js";
 
 /**
@@ -37,7 +36,7 @@ export const HOLDS = new Map([
 export function parseView(parameters) {
   const [compare, hold] = [parameters.get("compare") ?? "", parameters.get("hold") ?? ""];
   return {
-    series: [...new Set(parameters.getAll("series"))].slice(0, SERIES_MAX),
+    series: [...new Set(parameters.getAll("series"))],
     range: parseRange(parameters.get("range")),
     overlay: parameters.has("overlay"),
     compare: COMPARISONS.has(compare) ? compare : "",

@@ -9,7 +9,7 @@ import { h } from "../ui/dom.js";
 import { errorNotice, notice } from "../ui/states.js";
 import { dryRun } from "./dry-run.js";
 import { allows, reportedBy } from "./reported.js";
-import { edgeTarget } from "./target.js";
+import { edgeTarget, targetOf } from "./target.js";
 
 /**
  * @typedef {import("./senders.js").Sender} Sender
@@ -114,7 +114,7 @@ export function configurationCard(sender, running, onChanged) {
  */
 export function configurationButtons(onChanged) {
   return (
-    mayConfigure() && KINDS.map((kind) => button(kind.label, () => editLatest(kind, onChanged)))
+    mayConfigure() && KINDS.map((kind) => button(kind.label, () => editFleet(kind, onChanged)))
   );
 }
 
@@ -126,30 +126,34 @@ export function configurationButtons(onChanged) {
 export function editButton(row, onChanged) {
   const kind = KINDS.find(({ name }) => name === row.Attribute);
   return (
-    kind &&
-    mayConfigure() &&
-    button("Edit", () => editRunning(kind, edgeTarget(null, row.Senders ?? ""), onChanged, row))
+    kind && mayConfigure() && button("Edit", () => editRunning(kind, targetOf(row), onChanged, row))
   );
 }
 
 /**
- * Returns the newest stored setting of a kind.
+ * Returns the stored settings of a kind, the oldest first.
  * @param {Kind} kind
- * @param {string} edges a quoted ID or pattern, or "" for any
+ * @param {string} [edges] a quoted ID or pattern, to get what applies to these edges
  */
-async function loadStored({ name }, edges) {
-  const load = async (/** @type {string} */ scope) =>
-    (await selectRows(`SHOW SENDER SETTINGS ${scope}`)).filter(
-      (row) => row.Attribute === name && (scope !== "" || !row.EndedBy),
-    );
-  const all = await load("");
-  // A pattern can have a setting before any of its edges has joined.
-  const own = all.findLast((row) => quoteText(row.Senders ?? "") === edges);
-  return own ?? (edges === "" ? all : await load(edges)).at(-1);
+async function loadSettings({ name }, edges = "") {
+  const rows = await selectRows(`SHOW SENDER SETTINGS ${edges}`);
+  return rows.filter((row) => row.Attribute === name && (edges !== "" || !row.EndedBy));
 }
 
 /**
- * Returns the text that most of some edges run, if any of them has a known one.
+ * Returns the newest stored text of a kind for some edges.
+ * @param {Kind} kind
+ * @param {Target} target
+ */
+async function loadStored(kind, target) {
+  const edges = target.quoted();
+  // A pattern can have a setting before any of its edges has joined.
+  const own = (await loadSettings(kind)).findLast((row) => quoteText(row.Senders ?? "") === edges);
+  return (own ?? (await loadSettings(kind, edges)).at(-1))?.Value ?? "";
+}
+
+/**
+ * Returns the text that most of some edges run, if any of them runs a known one.
  * @param {Kind} kind
  * @param {Target} target
  * @param {Row} [setting] leaves out the edges for which another one is stored
@@ -163,7 +167,7 @@ async function loadRunning({ name }, target, setting) {
   /** @type {Map<string, number>} */
   const counts = new Map();
   for (const { Value } of own) {
-    if (typeof Value === "string") {
+    if (Value) {
       counts.set(Value, (counts.get(Value) ?? 0) + 1);
     }
   }
@@ -182,11 +186,8 @@ async function loadRunning({ name }, target, setting) {
  */
 async function editRunning(kind, target, onChanged, setting) {
   try {
-    const stored = (setting ?? (await loadStored(kind, target.quoted())))?.Value ?? "";
-    const { text = stored, isUnknown } =
-      target.quoted() === quoteText("")
-        ? { isUnknown: false }
-        : await loadRunning(kind, target, setting);
+    const stored = setting?.Value ?? (await loadStored(kind, target));
+    const { text = stored, isUnknown } = await loadRunning(kind, target, setting);
     edit(kind, target, { running: text, stored, isUnknown }, onChanged);
   } catch (error) {
     showMessage(kind.label, errorNotice(error));
@@ -194,13 +195,18 @@ async function editRunning(kind, target, onChanged, setting) {
 }
 
 /**
+ * Opens the form for the pattern that was changed last. The exceptions of single edges have their own buttons.
  * @param {Kind} kind
  * @param {() => Promise<void>} onChanged
  */
-async function editLatest(kind, onChanged) {
+async function editFleet(kind, onChanged) {
   try {
-    const stored = await loadStored(kind, "");
-    await editRunning(kind, edgeTarget(null, stored?.Senders ?? ""), onChanged, stored);
+    const stored = (await loadSettings(kind)).findLast((row) => row.Senders?.includes("*"));
+    if (stored) {
+      await editRunning(kind, targetOf(stored), onChanged, stored);
+    } else {
+      edit(kind, edgeTarget(null), { running: "", stored: "", isUnknown: false }, onChanged);
+    }
   } catch (error) {
     showMessage(kind.label, errorNotice(error));
   }
@@ -251,7 +257,7 @@ function edit(kind, target, { running, stored: storedAtFirst, isUnknown }, onCha
     ],
     action: "Apply",
     onSubmit: async () => {
-      const stored = (await loadStored(kind, target.quoted()))?.Value ?? "";
+      const stored = await loadStored(kind, target);
       if (!seen.has(stored)) {
         seen.add(stored);
         text.value = `${stored}\n\n${text.value}`;

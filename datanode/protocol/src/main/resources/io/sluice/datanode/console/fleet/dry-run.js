@@ -12,6 +12,15 @@ const EFFECTS = {
   REJECTED: ["error", "Rejects"],
 };
 
+/** @param {import("../app/api.js").Row} row */
+function detail({ Detail, Present, Planned }) {
+  const values = (/** @type {string} */ label, /** @type {typeof Present} */ text) => [
+    h("small", {}, label),
+    h("pre", { class: "stored", tabindex: 0 }, text),
+  ];
+  return Planned ? [values("Now", Present), values("Afterwards", Planned)] : Detail;
+}
+
 /** @type {import("./view.js").Column[]} */
 const COLUMNS = [
   { title: "Edge", style: "name", cell: (row) => row.Name ?? row.ClusterId },
@@ -21,7 +30,7 @@ const COLUMNS = [
     cell: (row) => badge(...(EFFECTS[row.Effect ?? ""] ?? ["warn", "Unknown"])),
     sortKey: (row) => row.Effect ?? null,
   },
-  { title: "Detail", style: "wrap", cell: (row) => row.Detail },
+  { title: "Detail", style: "wrap", cell: detail },
 ];
 
 /**

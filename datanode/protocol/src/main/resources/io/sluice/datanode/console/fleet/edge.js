@@ -21,7 +21,7 @@ import { Table } from "../ui/table.js";
 import { configurationCard } from "./configuration.js";
 import { deviceTable } from "./devices.js";
 import { recomputeButton, remedyButton } from "./operations.js";
-import { requestButtons, requestTable } from "./requests.js";
+import { dismissButton, requestButtons, requestTable } from "./requests.js";
 import { loadFleet, stateBadge } from "./senders.js";
 import { changeSettings, settingsList } from "./settings.js";
 import { liveView, showRows, timeColumn } from "./view.js";
@@ -35,7 +35,8 @@ import { liveView, showRows, timeColumn } from "./view.js";
 const ADVICE = {
   Refused: "Correct the cause. The edge retries automatically.",
   Behind: "The edge is alive, but data is waiting there. This statement shows the details:",
-  Revoked: "To admit the machine again, run ./sluice new-identity on it, and add it as a new edge.",
+  Revoked:
+    "To admit the machine again, run ./sluice new-identity on it, and add it as an edge that replaces this one.",
 };
 
 /** @type {import("./view.js").Column[]} */
@@ -69,7 +70,7 @@ export function edgePage(parameters, signal) {
     const mayAsk = isManaged(sender) && may("MAINTAIN");
     return [
       header(sender, view.refresh),
-      h("div", { class: "stack optional" }, notices(sender, view.refresh)),
+      h("div", { class: "stack optional" }, notices(sender, requests, view.refresh)),
       h("section", { class: "card padded" }, figures(sender)),
       h(
         "div",
@@ -182,9 +183,10 @@ function header(sender, onChanged) {
 
 /**
  * @param {Sender} sender
+ * @param {Row[]} requests
  * @param {() => Promise<void>} onSent
  */
-function notices(sender, onSent) {
+function notices(sender, requests, onSent) {
   const { state, tone, row, problems } = sender;
   return [
     ...problems.map((problem) =>
@@ -193,6 +195,17 @@ function notices(sender, onSent) {
         h("strong", {}, (problem.Code === "CHANGE_FAILED" && row.Failures) || problem.Text),
         h("p", {}, problem.Remedy),
         isManaged(sender) && remedyButton(problem, sender, onSent),
+        problem.Code === "CHANGE_FAILED" &&
+          h(
+            "div",
+            { class: "row" },
+            may("MAINTAIN") && dismissButton(requests, onSent),
+            h(
+              "a",
+              { class: "button", href: href("fleet", { view: "Versions" }) },
+              "Go to Versions",
+            ),
+          ),
       ),
     ),
     problems.length === 0 &&

@@ -1,6 +1,6 @@
 /** @file Asks an edge for its series, its pipe details or its logs, and shows the answers. */
 import { execute, namedRows, selectRows } from "../app/api.js";
-import { quotePattern, quoteText } from "../sql/quote.js";
+import { quotePattern, quoteText, splitPatterns } from "../sql/quote.js";
 import { button, field } from "../ui/controls.js";
 import { openForm, showMessage } from "../ui/dialog.js";
 import { h } from "../ui/dom.js";
@@ -54,7 +54,11 @@ export function inspect(sender, onSent) {
     ],
     action: "Ask",
     onSubmit: async () => {
-      const series = pattern.disabled ? "" : pattern.value.trim();
+      const typed = pattern.disabled ? "" : pattern.value.trim();
+      const [series = "", ...further] = typed === "" ? [] : splitPatterns(typed);
+      if (further.length > 0) {
+        throw new Error("Name one path or pattern at a time.");
+      }
       await selectRows(
         `INSPECT SENDERS ${quoteText(sender.row.ClusterId ?? "")} ${subject.value} ${series && quotePattern(series)}`,
       );

@@ -2,7 +2,7 @@
 import { may } from "../app/access.js";
 import { execute } from "../app/api.js";
 import { parseTypedRange, TYPED_RANGE_HELP } from "../explore/typed-range.js";
-import { quotePattern } from "../sql/quote.js";
+import { quotePattern, splitPatterns } from "../sql/quote.js";
 import { timeCondition } from "../sql/timestamps.js";
 import { badge, button, field } from "../ui/controls.js";
 import { confirmAction, openForm } from "../ui/dialog.js";
@@ -28,6 +28,9 @@ const STATES = {
   FAILED: ["error", "Failed"],
 };
 
+const WITHDRAWAL =
+  "A request is withdrawn from all edges that it was made for, and its results are removed.";
+
 const COMPARISONS = {
   Verify:
     "The edge compares its data with this cluster's. This transfers hashes, and changes nothing.",
@@ -52,8 +55,6 @@ export function requestTable(withNames, view) {
         },
       ]
     : [];
-  const mayStop = (/** @type {Row} */ row) =>
-    may("MAINTAIN") && (row.State === "PENDING" || row.State === "RUNNING");
   return new Table({
     label: "Requests",
     columns: [
@@ -71,9 +72,11 @@ export function requestTable(withNames, view) {
         title: "",
         style: "action",
         cell: (row) =>
-          mayStop(row)
-            ? button("Stop", () => stop(row, view.refresh))
-            : may("MAINTAIN") && answerButton(row),
+          may("MAINTAIN") && [
+            stopButton(row, view.refresh),
+            dismissButton([row], view.refresh),
+            answerButton(row),
+          ],
       },
     ],
     redraw: view.draw,
@@ -163,7 +166,8 @@ function fetchData(sender, onSent) {
       if (!times) {
         throw new Error(TYPED_RANGE_HELP);
       }
-      const query = `SELECT ** FROM ${quotePattern(path.value.trim())} WHERE ${timeCondition(times)}`;
+      const paths = splitPatterns(path.value).map(quotePattern);
+      const query = `SELECT ** FROM ${paths.join(", ")} WHERE ${timeCondition(times)}`;
       await target.send(`FETCH SENDERS ${target.quoted()} FROM (${query})`, onSent);
     },
   });
@@ -173,11 +177,32 @@ function fetchData(sender, onSent) {
  * @param {Row} row of SHOW SENDER REQUESTS
  * @param {() => Promise<void>} onStopped
  */
-function stop(row, onStopped) {
-  confirmAction(
-    "Stop this request?",
-    "It is withdrawn from all edges that it was made for, and its results are removed.",
-    "Stop",
-    () => execute(`STOP SENDER REQUEST ${Number(row.Id)}`).then(onStopped),
-  );
+function stopButton(row, onStopped) {
+  const stop = () =>
+    confirmAction("Stop this request?", WITHDRAWAL, "Stop", () => withdraw([row]).then(onStopped));
+  return (row.State === "PENDING" || row.State === "RUNNING") && button("Stop", stop);
+}
+
+/**
+ * Returns the button that removes the requests that have failed or found differences, and thus ends their problem.
+ * @param {Row[]} rows of SHOW SENDER REQUESTS
+ * @param {() => Promise<void>} onDismissed
+ */
+export function dismissButton(rows, onDismissed) {
+  const failed = rows.filter(({ State }) => State === "FAILED" || State === "DIFFERENT");
+  const dismiss = () =>
+    confirmAction(
+      `Dismiss ${failed.length === 1 ? "this request" : `these ${failed.length} requests`}?`,
+      `${failed.map(({ Request }) => Request).join("; ")}. ${WITHDRAWAL}`,
+      "Dismiss",
+      () => withdraw(failed).then(onDismissed),
+    );
+  return failed.length > 0 && button("Dismiss", dismiss);
+}
+
+/** @param {Row[]} rows of SHOW SENDER REQUESTS */
+async function withdraw(rows) {
+  for (const { Id } of rows) {
+    await execute(`STOP SENDER REQUEST ${Number(Id)}`);
+  }
 }

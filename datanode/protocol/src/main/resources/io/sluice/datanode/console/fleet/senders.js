@@ -1,5 +1,5 @@
 /** @file Reads the edges of this cluster from SHOW SENDERS. */
-import { execute, namedRows } from "../app/api.js";
+import { execute, namedRows, selectRows } from "../app/api.js";
 import { href } from "../app/route.js";
 import { loadProblems, toneOf } from "../problems/problems.js";
 import { badge, SEVERITY } from "../ui/controls.js";
@@ -67,6 +67,15 @@ export async function loadFleet(signal, where = "") {
     )
     .sort((a, b) => urgency(a) - urgency(b) || a.rank - b.rank || compareNames(a.name, b.name));
   return { senders, problems };
+}
+
+/**
+ * Returns the names of the edges by their cluster IDs.
+ * @param {AbortSignal} signal
+ */
+export async function loadNames(signal) {
+  const rows = await selectRows("SHOW SENDERS WHERE Status IS NOT NULL", { signal });
+  return new Map(rows.map(({ ClusterId, Name }) => [ClusterId, Name]));
 }
 
 /**

@@ -5,15 +5,16 @@ import { quoteName, quoteText } from "../sql/quote.js";
 import { badge, button, definitions } from "../ui/controls.js";
 import { confirmAction, openForm } from "../ui/dialog.js";
 import { h } from "../ui/dom.js";
+import { formatUtc } from "../ui/format.js";
 import { emptyState } from "../ui/states.js";
 import { Table } from "../ui/table.js";
 import { configurationButtons, editButton, isConfiguration } from "./configuration.js";
 import { dryRun } from "./dry-run.js";
 import { reportedBy } from "./reported.js";
-import { loadFleet } from "./senders.js";
+import { loadNames } from "./senders.js";
 import { edgeTarget, pipeClause } from "./target.js";
 import { revert } from "./versions.js";
-import { liveView, showRows, timeColumn } from "./view.js";
+import { liveView, showRows } from "./view.js";
 
 /**
  * @typedef {import("./senders.js").Sender} Sender
@@ -133,11 +134,10 @@ export function changeSettings(sender, onChanged) {
  * @returns {Promise<Row[]>}
  */
 async function loadStored(signal) {
-  const [settings, senders] = await Promise.all([
+  const [settings, names] = await Promise.all([
     showRows("SHOW SENDER SETTINGS", signal),
-    loadFleet(signal).then((fleet) => fleet.senders),
+    loadNames(signal),
   ]);
-  const names = new Map(senders.map(({ name, row }) => [row.ClusterId, name]));
   /** @param {Row} row */
   const together = (row) =>
     isConfiguration(row)
@@ -161,32 +161,24 @@ export function settingsView(_parameters, signal) {
         title: "Edges",
         style: "name",
         cell: (row) => [
-          row.Name ?? row.Senders,
-          row.KnownAt && h("small", {}, " without later edges"),
+          h("div", { class: "truncate", title: row.Senders }, row.Name ?? row.Senders),
+          row.Pipe && h("small", {}, `pipe ${row.Pipe} `),
+          row.KnownAt && h("small", {}, "without later edges"),
         ],
       },
-      { title: "Pipe", style: "muted", cell: (row) => row.Pipe ?? "all" },
       { title: "Attribute", cell: (row) => row.Attribute },
       { title: "Value", style: "wrap", cell: (row) => h("pre", { class: "stored" }, row.Value) },
-      { title: "User", cell: (row) => row.User },
-      timeColumn("Time", "Time"),
-      { title: "Version", style: "number", cell: (row) => row.Version },
       {
-        title: "",
-        style: "action",
-        cell: (row) =>
-          row.EndedBy ? badge("warn", `Replaced by ${row.EndedBy}`) : editButton(row, view.refresh),
+        title: "Version",
+        cell: (row) => [
+          h("div", {}, `${row.Version} by ${row.User}`),
+          h("small", {}, formatUtc(row.Time)),
+        ],
       },
       {
         title: "",
         style: "action",
-        cell: (row) =>
-          row.EndedBy
-            ? may("CREATE_PIPE", "MAINTAIN") &&
-              button("Bring back", () =>
-                revert(Number(row.EndedBy) - 1, row, view.refresh, row.Attribute ?? ""),
-              )
-            : may("CREATE_PIPE") && button("Withdraw", () => withdraw(row, view.refresh)),
+        cell: (row) => h("div", { class: "row end actions" }, actions(row, view.refresh)),
       },
     ],
     redraw: view.draw,
@@ -204,6 +196,23 @@ export function settingsView(_parameters, signal) {
   }
 
   return { ...view, controls: configurationButtons(view.refresh) };
+}
+
+/**
+ * @param {Row} row of SHOW SENDER SETTINGS
+ * @param {() => Promise<void>} onChanged
+ */
+function actions(row, onChanged) {
+  const bringBack = () => revert(Number(row.EndedBy) - 1, row, onChanged, row.Attribute ?? "");
+  return row.EndedBy
+    ? [
+        badge("warn", `Replaced by ${row.EndedBy}`),
+        may("CREATE_PIPE", "MAINTAIN") && button("Bring back", bringBack),
+      ]
+    : [
+        editButton(row, onChanged),
+        may("CREATE_PIPE") && button("Withdraw", () => withdraw(row, onChanged)),
+      ];
 }
 
 /**

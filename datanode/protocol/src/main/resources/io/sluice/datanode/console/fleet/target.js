@@ -9,7 +9,7 @@ import { notice } from "../ui/states.js";
 
 /**
  * Returns the part of a form that names the edges. One edge is named by its ID, because names need not be unique.
- * @param {import("./senders.js").Sender | null} sender null asks for a pattern
+ * @param {Pick<import("./senders.js").Sender, "name" | "row"> | null} sender null asks for a pattern
  * @param {string} [value] the initial pattern
  */
 export function edgeTarget(sender, value) {
@@ -26,25 +26,41 @@ export function edgeTarget(sender, value) {
     quoted: () => quoteText(sender ? (sender.row.ClusterId ?? "") : pattern.value.trim()),
 
     /**
-     * Executes a statement that directs these edges. The page of one edge shows the outcome by itself.
+     * Executes a statement that directs these edges. For one edge, the page shows the outcome.
      * @param {string} statement
      * @param {() => Promise<void>} onSent
      */
     async send(statement, onSent) {
       const [counts = {}] = await selectRows(statement);
       await onSent();
-      if (!sender) {
+      if (!sender || remarksOf(counts)) {
         showCounts(counts);
       }
     },
   };
 }
 
+/**
+ * Returns the edges of a stored setting or a version.
+ * @param {import("../app/api.js").Row} row has a `Name` if its `Senders` is the ID of a known edge
+ */
+export function targetOf({ Name, Senders }) {
+  return edgeTarget(Name ? { name: Name, row: { ClusterId: Senders } } : null, Senders ?? "");
+}
+
+/**
+ * Returns the note of a result without its last sentence, which says where SQL shows the progress.
+ * @param {import("../app/api.js").Row} counts
+ */
+function remarksOf({ Note }) {
+  return Note?.replace(/\s*SHOW SENDERS? [^.]*\.$/, "");
+}
+
 /** @param {import("../app/api.js").Row} counts */
-function showCounts({ Senders, Unreachable, NotManaged, Note }) {
+function showCounts(counts) {
+  const { Senders, Unreachable, NotManaged, Note } = counts;
   const [all, unreachable, notManaged] = [Number(Senders), Number(Unreachable), Number(NotManaged)];
-  // The last sentence says where SQL shows the progress.
-  const remarks = Note?.replace(/\s*SHOW SENDERS? [^.]*\.$/, "");
+  const remarks = remarksOf(counts);
   showMessage(
     `Accepted for ${plural(all, "edge")}`,
     all === 0

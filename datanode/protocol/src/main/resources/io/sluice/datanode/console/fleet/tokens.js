@@ -67,6 +67,11 @@ export function addEdge(onCreated) {
     ],
     action: "Create token",
     onSubmit: async () => {
+      if (!replace.checked && (await isListed(name.value.trim()))) {
+        throw new Error(
+          `An edge with the name ${name.value.trim()} is listed. Tick “Replace the existing edge”, or choose another name.`,
+        );
+      }
       const attributes = [
         `name=${quoteText(name.value.trim())}`,
         `uses=${uses.valueAsNumber}`,
@@ -82,6 +87,15 @@ export function addEdge(onCreated) {
       void onCreated();
     },
   });
+}
+
+/**
+ * The node accepts a token for the name of an enrolled edge, because that edge itself could join with it again.
+ * @param {string} name
+ */
+async function isListed(name) {
+  const statement = `SHOW SENDERS WHERE Name = ${quoteText(name)} AND Status IS NOT NULL`;
+  return may("SHOW_PIPES") && (await selectRows(statement)).length > 0;
 }
 
 /**

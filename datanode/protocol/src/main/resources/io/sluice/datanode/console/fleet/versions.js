@@ -8,8 +8,8 @@ import { h } from "../ui/dom.js";
 import { emptyState } from "../ui/states.js";
 import { Table } from "../ui/table.js";
 import { dryRun } from "./dry-run.js";
-import { loadFleet } from "./senders.js";
-import { edgeTarget, pipeClause } from "./target.js";
+import { loadNames } from "./senders.js";
+import { pipeClause, targetOf } from "./target.js";
 import { liveView, showRows, timeColumn } from "./view.js";
 
 /** @typedef {import("../app/api.js").Row} Row */
@@ -22,11 +22,10 @@ const ROWS_MAX = 200;
  * @returns {Promise<Row[]>}
  */
 async function loadVersions(signal) {
-  const [versions, { senders }] = await Promise.all([
+  const [versions, names] = await Promise.all([
     showRows(`SHOW SENDER VERSIONS LIMIT ${ROWS_MAX}`, signal),
-    loadFleet(signal),
+    loadNames(signal),
   ]);
-  const names = new Map(senders.map(({ name, row }) => [row.ClusterId, name]));
   return versions.map((row) => ({ ...row, Name: names.get(row.Senders) }));
 }
 
@@ -90,11 +89,11 @@ export function versionsView(_parameters, signal) {
  * @param {string} [attribute] the only one to return
  */
 export function revert(version, row, onChanged, attribute = "") {
-  const target = edgeTarget(null, row.Senders ?? "");
+  const target = targetOf(row);
   const statement = () =>
     `ALTER SENDERS ${target.quoted()}${pipeClause(row)} REVERT ${attribute && quoteName(attribute)} TO VERSION ${version}`;
   openForm({
-    title: `Return to version ${version}`,
+    title: `Return ${target.name} to version ${version}`,
     content: [
       h(
         "p",

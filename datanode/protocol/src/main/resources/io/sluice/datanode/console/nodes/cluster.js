@@ -36,6 +36,26 @@ export function loadNodes(signal) {
 }
 
 /**
+ * Returns the nodes as far as the serving DataNode knows them without a ConfigNode.
+ * @param {import("../app/api.js").NodeStatus} status
+ */
+export function knownNodes({ nodes, dataNodeId }) {
+  return nodes.map(({ type, id, host, port }) =>
+    toMember({
+      NodeType: type,
+      NodeID: String(id),
+      Status: type === "DataNode" && id === dataNodeId ? "Running" : "Unknown",
+      InternalAddress: host,
+      InternalPort: String(port),
+      Note:
+        type === "ConfigNode"
+          ? "It is down, or has no majority. Start the ConfigNodes that are down."
+          : "",
+    }),
+  );
+}
+
+/**
  * Returns the replicas of all regions, problems first.
  * @param {AbortSignal} signal
  */

@@ -5,10 +5,10 @@ import { h, render } from "../ui/dom.js";
 import { formatBytes, formatCount } from "../ui/format.js";
 import { historyCharts } from "../ui/history-charts.js";
 import { Poller } from "../ui/poller.js";
-import { pollerState } from "../ui/states.js";
+import { errorNotice, pollerState } from "../ui/states.js";
 import { Table } from "../ui/table.js";
 import { balancerSection, loadBalancer } from "./balancer.js";
-import { loadNodes, loadReplicas } from "./cluster.js";
+import { knownNodes, loadNodes, loadReplicas } from "./cluster.js";
 import { collectorsSection, loadCollectors } from "./collectors.js";
 import { statusCard } from "./status.js";
 
@@ -43,7 +43,7 @@ const NODE_COLUMNS = [
   STATUS,
   { title: "Internal address", cell: ({ row }) => `${row.InternalAddress}:${row.InternalPort}` },
   { title: "Client address", cell: ({ row }) => row.RpcPort && `${row.RpcAddress}:${row.RpcPort}` },
-  { title: "Note", style: "wide", cell: ({ row }) => ADVICE[row.Status ?? ""] },
+  { title: "Note", style: "wide", cell: ({ row }) => row.Note ?? ADVICE[row.Status ?? ""] },
 ];
 
 /** @type {Column[]} */
@@ -90,25 +90,29 @@ export function nodesPage(_parameters, signal) {
   });
   const balancer = balancerSection(draw);
   const collectors = collectorsSection(draw);
+  const own = new Poller(
+    (request) => Promise.all([fetchNodeStatus(request), loadCollectors(request)]),
+    draw,
+    INTERVAL_MS,
+    signal,
+  );
   const cluster = new Poller(
-    (request) =>
-      Promise.all([
-        loadNodes(request),
-        loadReplicas(request),
-        fetchNodeStatus(request),
-        loadBalancer(request),
-        loadCollectors(request),
-      ]),
+    (request) => Promise.all([loadNodes(request), loadReplicas(request), loadBalancer(request)]),
     draw,
     INTERVAL_MS,
     signal,
   );
 
   function draw() {
-    const [nodes, replicas = [], status, steps = [], collecting = []] = cluster.value ?? [];
+    const [status, collecting = []] = own.value ?? [];
+    // This node answers, but no ConfigNode does.
+    const isLeaderless = status && own.error === undefined && cluster.error !== undefined;
+    const [nodes, replicas = [], steps = []] = isLeaderless
+      ? [knownNodes(status)]
+      : (cluster.value ?? []);
     render(
       above,
-      pollerState(cluster),
+      pollerState(own) ?? (isLeaderless ? errorNotice(cluster.error) : pollerState(cluster)),
       nodes && h("section", { class: "card" }, nodeTable.view(nodes)),
       status && statusCard(status),
       collecting.length > 0 && collectors(collecting),
@@ -120,7 +124,7 @@ export function nodesPage(_parameters, signal) {
       steps.length > (several ? 0 : 1) && balancer(steps),
       replicas.length > 0 && section("Replicas", replicaTable.view(replicas)),
     );
-    charts.hidden = !nodes;
+    charts.hidden = !status;
   }
 
   draw();

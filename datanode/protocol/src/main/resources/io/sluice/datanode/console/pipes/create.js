@@ -5,6 +5,7 @@ import { quoteName, quoteText } from "../sql/quote.js";
 import { checkbox, field } from "../ui/controls.js";
 import { openForm } from "../ui/dialog.js";
 import { h } from "../ui/dom.js";
+import { messageOf } from "../ui/states.js";
 
 /** The inputs that describe a new sink. */
 function sinkForm() {
@@ -71,28 +72,33 @@ export async function openCreateDialog(onCreated) {
   sink.onchange = showSinkForm;
   showSinkForm();
 
+  /** After a failure, it removes what it has created, so that the user can correct any field. */
   async function create() {
-    if (sink.value === "") {
-      await execute(newSink.statement());
-      // If a later step fails, the next attempt must use this sink instead of creating it again.
-      const created = newSink.name.value;
-      sink.prepend(h("option", { value: created }, created));
-      sink.value = created;
-      showSinkForm();
-    }
-    const pipe = quoteName(name.value);
+    const [pipe, target] = [quoteName(name.value), quoteName(sink.value || newSink.name.value)];
     const options = [`SyncDelOp=${deletions.checked}`];
     if (prefix.value.trim()) {
       options.push(`prefix=${quoteText(prefix.value.trim())}`);
     }
-    await execute(`CREATE PIPE ${pipe} TO ${quoteName(sink.value)} WITH ${options.join(", ")}`);
+    const undo = [];
     try {
+      if (sink.value === "") {
+        await execute(newSink.statement());
+        undo.unshift(`DROP PIPESINK ${target}`);
+      }
+      await execute(`CREATE PIPE ${pipe} TO ${target} WITH ${options.join(", ")}`);
+      undo.unshift(`DROP PIPE ${pipe}`);
       if (start.checked) {
         await execute(`START PIPE ${pipe}`);
       }
-    } finally {
-      onCreated(name.value);
+    } catch (error) {
+      for (const statement of undo) {
+        await execute(statement).catch((further) => {
+          throw new Error(`${messageOf(error)} ${statement} has failed too: ${messageOf(further)}`);
+        });
+      }
+      throw error;
     }
+    onCreated(name.value);
   }
 
   openForm({

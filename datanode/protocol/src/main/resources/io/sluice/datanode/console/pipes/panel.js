@@ -12,6 +12,7 @@ import { historyCharts } from "../ui/history-charts.js";
 import { Poller } from "../ui/poller.js";
 import { errorNotice, notice, pollerState } from "../ui/states.js";
 import { Table } from "../ui/table.js";
+import { openDropDialog } from "./drop.js";
 import { loadProgress, stateOf, total } from "./pipes.js";
 import { remedyFor } from "./remedies.js";
 import { verifyPipe } from "./verification.js";
@@ -78,7 +79,7 @@ export class PipePanel {
 
   /**
    * @param {Pipe} pipe
-   * @param {() => Promise<void>} onChanged called after the user has started or stopped the pipe
+   * @param {() => Promise<void>} onChanged called after the user has started, stopped or dropped the pipe
    * @param {AbortSignal} signal
    */
   constructor(pipe, onChanged, signal) {
@@ -142,6 +143,7 @@ export class PipePanel {
         ? may("STOP_PIPE") && button("Stop", () => this.#change("STOP"), { icon: "stop" })
         : may("START_PIPE") &&
             button("Start", () => this.#change("START"), { icon: "start", style: "primary" }),
+      may("DROP_PIPE") && button("Drop", () => openDropDialog(this.#pipe, this.#onChanged)),
     );
   }
 

@@ -9,7 +9,7 @@ import { compareNames } from "../ui/table.js";
 /**
  * @typedef {import("../app/api.js").Row} Row
  * @typedef {import("../ui/controls.js").Tone} Tone
- * @typedef {{name: string, sink: string, running: boolean, state: string, tone: Tone}} Pipe
+ * @typedef {{name: string, sink: string, sharesSink: boolean, running: boolean, state: string, tone: Tone}} Pipe
  */
 
 /**
@@ -38,9 +38,10 @@ export async function loadPipes(signal) {
   const rows = await selectRows("SHOW PIPES", { signal });
   const outgoing = rows
     .filter((row) => row.Role === "sender")
-    .map((row) => ({
+    .map((row, _i, all) => ({
       name: row.Name ?? "",
       sink: row.Remote ?? "",
+      sharesSink: all.some((other) => other !== row && other.Remote === row.Remote),
       running: row.Status === "RUNNING",
       ...stateOf(row),
     }))

@@ -5,6 +5,7 @@ import { quoteName } from "../sql/quote.js";
 import { snippet } from "../sql/snippet.js";
 import { button, section } from "../ui/controls.js";
 import { h, render } from "../ui/dom.js";
+import { formatSecond } from "../ui/format.js";
 import { errorNotice, notice } from "../ui/states.js";
 
 const INTERVAL_MS = 1000;
@@ -21,6 +22,7 @@ export function verifyPipe(pipe, signal) {
   async function run() {
     let [task] = await selectRows(`VERIFY PIPE ${quoteName(pipe)} DETACHED`, { signal });
     const id = Number(task?.TaskId);
+    const began = formatSecond(Date.now());
     const stop = () =>
       execute(`STOP TASK ${id}`).catch((error) => render(status, errorNotice(error)));
     while (task?.Status === "RUNNING") {
@@ -35,7 +37,7 @@ export function verifyPipe(pipe, signal) {
     const summaries = rows.filter((row) => row.Region !== null && !row.Device);
     render(
       status,
-      verdict(pipe, rows),
+      verdict(pipe, rows, began),
       summaries.map(({ Region, Note }) => h("p", { class: "muted" }, `Region ${Region}: ${Note}`)),
     );
     const differing = result.rows.filter((_row, i) => rows[i]?.Device);
@@ -52,33 +54,50 @@ export function verifyPipe(pipe, signal) {
  * Only a row with a region shows that the receiver was asked.
  * @param {string} pipe
  * @param {import("../app/api.js").Row[]} rows
+ * @param {string} time of the comparison
  */
-function verdict(pipe, rows) {
+function verdict(pipe, rows, time) {
   if (rows.every((row) => row.Region === null)) {
     return notice("warn", "Nothing was compared, because the pipe selects no database.");
   }
   const isEqual = rows.every((row) => !row.Device && row.Note?.startsWith("equal"));
   if (!isEqual) {
-    return differences(pipe);
+    return differences(pipe, rows, time);
   }
   if (rows.some((row) => row.Note?.includes("recorded loss"))) {
-    return notice("warn", "The compared rows are equal, but the pipe has recorded a loss.");
+    return notice(
+      "warn",
+      `The compared rows were equal at ${time}, but the pipe has recorded a loss.`,
+    );
   }
   return rows.some((row) => row.Note?.includes("not compared"))
-    ? notice("ok", "Both ends have the same data in the times that were compared.")
-    : notice("ok", "Both ends have the same data.");
+    ? notice("ok", `At ${time}, both ends had the same data in the times that were compared.`)
+    : notice("ok", `At ${time}, both ends had the same data.`);
 }
 
-/** @param {string} pipe */
-function differences(pipe) {
+/**
+ * @param {string} pipe
+ * @param {import("../app/api.js").Row[]} rows
+ * @param {string} time
+ */
+function differences(pipe, rows, time) {
+  const has = (/** @type {string} */ column) => rows.some((row) => Number(row[column]) > 0);
   return notice(
     "warn",
-    h("strong", {}, "The two ends differ, or not everything could be compared"),
-    h(
-      "p",
-      {},
-      "This statement sends missing and changed rows again, and overwrites the receiver's:",
-    ),
-    snippet(`REPAIR PIPE ${quoteName(pipe)}`),
+    h("strong", {}, `At ${time}, the two ends differed, or not everything could be compared`),
+    has("Extra") &&
+      h(
+        "p",
+        {},
+        "Extra rows exist only at the receiver. Somebody wrote them there, or deleted them here while the pipe sends no deletions. If they are wrong, run DELETE FROM at the receiver, with the pipe's prefix in the path and the times below. A repair does not remove them.",
+      ),
+    (has("Missing") || has("Changed") || !has("Extra")) && [
+      h(
+        "p",
+        {},
+        "This statement sends missing and changed rows again, and overwrites the receiver's:",
+      ),
+      snippet(`REPAIR PIPE ${quoteName(pipe)}`),
+    ],
   );
 }

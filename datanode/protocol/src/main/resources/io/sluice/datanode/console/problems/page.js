@@ -1,30 +1,31 @@
 /** @file The problems page: everything that is wrong in this cluster and at its edges. */
 import { may } from "../app/access.js";
-import { execute } from "../app/api.js";
 import { href } from "../app/route.js";
 import { liveView, showRows, timeColumn } from "../fleet/view.js";
-import { quoteText } from "../sql/quote.js";
 import { snippet } from "../sql/snippet.js";
-import { badge, button, dropDown, field, pageHeader, segments } from "../ui/controls.js";
-import { openForm } from "../ui/dialog.js";
+import { badge, button, pageHeader, segments } from "../ui/controls.js";
 import { h } from "../ui/dom.js";
 import { formatUtc } from "../ui/format.js";
 import { emptyState, notice } from "../ui/states.js";
 import { Table } from "../ui/table.js";
 import { historyView } from "./history.js";
 import { subjectOf, toneOf } from "./problems.js";
+import { silence, silencesView } from "./silences.js";
 
 /** @typedef {import("../app/api.js").Row} Row */
 
-const DURATIONS = { "2h": "2 hours", "24h": "24 hours", "7d": "7 days", "1y": "1 year" };
-
 const CURRENT = "Current";
-const HISTORY = "History";
+
+const VIEWS = new Map([
+  [CURRENT, currentView],
+  ["Silences", silencesView],
+  ["History", historyView],
+]);
 
 /** @type {import("../app/route.js").Page} */
 export function problemsPage(parameters, signal) {
-  const chosen = parameters.get("view") === HISTORY ? HISTORY : CURRENT;
-  const view = (chosen === HISTORY ? historyView : currentView)(parameters, signal);
+  const chosen = [...VIEWS.keys()].find((name) => name === parameters.get("view")) ?? CURRENT;
+  const view = (VIEWS.get(chosen) ?? currentView)(parameters, signal);
   const choose = (/** @type {string} */ name) =>
     (location.hash = href("problems", name === CURRENT ? {} : { view: name }));
   return h(
@@ -32,7 +33,7 @@ export function problemsPage(parameters, signal) {
     { class: "page" },
     pageHeader(
       "Problems",
-      segments("View", [CURRENT, HISTORY], chosen, choose),
+      segments("View", [...VIEWS.keys()], chosen, choose),
       h("div", { class: "row end" }, view.controls),
     ),
     view.element,
@@ -70,8 +71,11 @@ function currentView(_parameters, signal) {
         cell: (row) =>
           row.SilencedUntil
             ? h(
-                "span",
-                { class: "muted", title: `Until ${formatUtc(row.SilencedUntil)}` },
+                "a",
+                {
+                  href: href("problems", { view: "Silences" }),
+                  title: `Until ${formatUtc(row.SilencedUntil)}`,
+                },
                 "Silenced",
               )
             : may("MAINTAIN") && button("Silence", () => silence(row, view.refresh)),
@@ -97,26 +101,4 @@ function currentView(_parameters, signal) {
   }
 
   return view;
-}
-
-/**
- * @param {Row} problem
- * @param {() => Promise<void>} onSilenced
- */
-function silence({ Code, Subject, ClusterId }, onSilenced) {
-  const expires = dropDown(DURATIONS, { name: "expires" });
-  const scope = `subject=${quoteText(ClusterId ?? Subject ?? "")}, code=${quoteText(Code ?? "")}`;
-  openForm({
-    title: `Silence ${Code} of ${Subject}`,
-    content: field(
-      "For",
-      expires,
-      "The problem stays in the list, but causes no new notification.",
-    ),
-    action: "Silence",
-    onSubmit: () =>
-      execute(
-        `CREATE SILENCE console_${Date.now()} WITH ${scope}, expires=${quoteText(expires.value)}`,
-      ).then(onSilenced),
-  });
 }

@@ -1,6 +1,6 @@
 /** @file Converts a result to CSV that is safe to open in a spreadsheet. */
 import { splitTimestamp } from "../sql/timestamps.js";
-import { isNumeric } from "./values.js";
+import { isNumeric, typeOfCell } from "./values.js";
 
 /** Tells spreadsheets that the file is UTF-8. */
 const BYTE_ORDER_MARK = "\uFEFF";
@@ -36,7 +36,7 @@ function valueField(value, type) {
 function toCsv({ columns, rows }) {
   const lines = [
     columns.map(({ name }) => textField(name)),
-    ...rows.map((row) => columns.map(({ type }, i) => valueField(row[i] ?? null, type))),
+    ...rows.map((row) => row.map((value, i) => valueField(value, typeOfCell(columns, row, i)))),
   ];
   return BYTE_ORDER_MARK + lines.map((fields) => `${fields.join(",")}\r\n`).join("");
 }

@@ -1,4 +1,5 @@
 /** @file The statements that the user has run, kept in the browser for each user. */
+import { accountId } from "../app/access.js";
 import { currentLogin } from "../app/api.js";
 import { mayContainPassword } from "../sql/script.js";
 
@@ -14,7 +15,9 @@ function key() {
  * @returns {string[]}
  */
 export function loadHistory() {
-  return JSON.parse(localStorage.getItem(key()) ?? "[]");
+  const stored = JSON.parse(localStorage.getItem(key()) ?? "null");
+  // A dropped user of the same name may have left them.
+  return stored?.account === accountId() ? stored.entries : [];
 }
 
 /**
@@ -24,7 +27,10 @@ export function loadHistory() {
 export function addToHistory(text) {
   if (text.length <= ENTRY_CHARS_MAX && !mayContainPassword(text)) {
     const entries = [text, ...loadHistory().filter((entry) => entry !== text)];
-    localStorage.setItem(key(), JSON.stringify(entries.slice(0, ENTRIES_MAX)));
+    localStorage.setItem(
+      key(),
+      JSON.stringify({ account: accountId(), entries: entries.slice(0, ENTRIES_MAX) }),
+    );
   }
 }
 

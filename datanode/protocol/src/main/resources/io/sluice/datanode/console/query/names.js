@@ -1,13 +1,20 @@
 /** @file Finds the names that can continue the text before the cursor. */
 import { selectRows } from "../app/api.js";
 import { loadChildren } from "../explore/catalog.js";
-import { quoteName, quotePattern, quoteText, splitPath } from "../sql/quote.js";
+import { nodeName, quoteName, quotePattern, quoteText, splitPath } from "../sql/quote.js";
 import { compareNames } from "../ui/table.js";
 import { splitStatements, tokenize } from "../sql/script.js";
 
-/** A path or a name that ends at the cursor. Its last node may have an open backquote. */
+/** A path from root that ends at the cursor. Its names can have hyphens, and its last one an open backquote. */
+const TYPED_PATH =
+  /\b(root\.(?:(?:`(?:[^`]|``)+`|[\p{L}\p{N}_:@#${}*-]+)\.)*)(`[^`]*|[\p{L}\p{N}_:@#${}-]*)$/u;
+
+/** The same for any other path or name, in which a hyphen is a minus sign. */
 const TYPED = /((?:(?:`(?:[^`]|``)+`|[\p{L}\p{N}_:@#${}*]+)\.)*)(`[^`]*|[\p{L}\p{N}_:@#${}]*)$/u;
-const FROM = /\bFROM\s+(root(?:\.(?:`(?:[^`]|``)+`|[\p{L}\p{N}_:@#${}*]+))*)/iu;
+const FROM = /\bFROM\s+(root(?:\.(?:`(?:[^`]|``)+`|[\p{L}\p{N}_:@#${}*-]+))*)/iu;
+
+/** The names that mean something else in an expression, besides the highlighted keywords. */
+const RESERVED = /^(?:root|time|timestamp|true|false|nan|infinity|inf|now|cast|distinct|regexp)$/i;
 
 /** Only this much text before the cursor is examined. */
 const CONTEXT_CHARS = 300;
@@ -42,7 +49,8 @@ export function contextAt(text, cursor) {
   const span = splitStatements(text).find(({ start, end }) => start < cursor && cursor <= end);
   const statement = span ? text.slice(span.start, span.end) : "";
   const before = statement.slice(0, cursor - (span?.start ?? 0));
-  const [path = "", parent = "", typed = ""] = TYPED.exec(before.slice(-CONTEXT_CHARS)) ?? [];
+  const end = before.slice(-CONTEXT_CHARS);
+  const [path = "", parent = "", typed = ""] = TYPED_PATH.exec(end) ?? TYPED.exec(end) ?? [];
   if (path === "" || tokenize(before).at(-1)?.kind === "string") {
     return null;
   }
@@ -77,15 +85,29 @@ function below(pattern, typed) {
   async function load(signal) {
     if (pattern.includes("*")) {
       const rows = await selectRows(`SHOW CHILD NODES ${quotePattern(pattern)}`, { signal });
-      return rows.map((row) => row.ChildNodes ?? "");
+      return rows.map((row) => spelling(row.ChildNodes ?? ""));
     }
-    return (await loadChildren(pattern, signal)).map(({ path }) => splitPath(path).at(-1) ?? "");
+    return (await loadChildren(pattern, signal)).map(({ path }) =>
+      spelling(splitPath(path).at(-1) ?? ""),
+    );
   }
   return { typed, key: pattern, load };
 }
 
 /**
- * Returns the names that begin with the typed text, ignoring case and quotes. A complete name has no completions.
+ * Returns a node of a path in a form that is valid in every clause.
+ * @param {string} node
+ */
+function spelling(node) {
+  const isPlain =
+    /^[\p{L}_@][\p{L}\p{N}_@]*$/u.test(node) &&
+    !RESERVED.test(node) &&
+    tokenize(node)[0]?.kind !== "keyword";
+  return isPlain ? node : quoteName(nodeName(node));
+}
+
+/**
+ * Returns the names that begin with the typed text, ignoring case and quotes. A complete name has no completions, unless it lacks its backquotes.
  * @param {string[]} names
  * @param {string} typed
  */
@@ -94,7 +116,5 @@ export function matchingNames(names, typed) {
   const matches = [...new Set(names)].filter((name) =>
     name.replace(/^[`']/, "").toLowerCase().startsWith(start),
   );
-  return matches.length === 1 && matches[0]?.replace(/^[`'](.*).$/s, "$1") === typed
-    ? []
-    : matches.sort(compareNames);
+  return matches.length === 1 && matches[0] === typed ? [] : matches.sort(compareNames);
 }

@@ -2,7 +2,7 @@
 import { h, render } from "../ui/dom.js";
 import { formatCount, formatTimestamp, formatValue } from "../ui/format.js";
 import { Table } from "../ui/table.js";
-import { isNumeric } from "./values.js";
+import { isNumeric, typeOfCell } from "./values.js";
 
 const COLUMNS_MAX = 200;
 
@@ -12,16 +12,13 @@ const COLUMNS_MAX = 200;
  */
 export function resultTable({ columns, rows }, zone) {
   const element = h("div", { class: "result-table" });
-  // SELECT LAST returns its values as text, with their type in another column.
-  const isLast = columns.map(({ name }) => name).join() === "Time,Timeseries,Value,DataType";
   /** @type {Table<(string | null)[]>} */
   const table = new Table({
     label: "Result",
     columns: columns.slice(0, COLUMNS_MAX).map(({ name, type }, i) => ({
       title: name,
       style: styleOf(type),
-      cell: (row) =>
-        cell(row[i] ?? null, isLast && name === "Value" ? (row[i + 1] ?? type) : type, zone),
+      cell: (row) => cell(row[i] ?? null, typeOfCell(columns, row, i), zone),
     })),
     redraw: draw,
   });

@@ -48,17 +48,38 @@ export function quotePath(path) {
 }
 
 /**
- * Returns a path in which `*` and `**` are wildcards. A node with a wildcard cannot be quoted, so one that also has
- * special characters stands for itself.
+ * Returns a path in which `*` and `**` outside backquotes are wildcards.
  * @param {string} pattern begins with `root`
+ * @throws {Error} if a node has both a wildcard and special characters, because it can be neither quoted nor bare
  */
 export function quotePattern(pattern) {
   const nodes = splitPath(pattern)
     .slice(1)
-    .map((node) =>
-      node.includes("*") && /^(?!.*--)[\p{L}\p{N}_:@#${}*-]+$/u.test(node)
-        ? node
-        : quoteName(nodeName(node)),
-    );
+    .map((node) => {
+      if (node.startsWith("`") || !node.includes("*")) {
+        return quoteName(nodeName(node));
+      }
+      if (!/^(?!.*--)[\p{L}\p{N}_:@#${}*-]+$/u.test(node)) {
+        throw new Error(
+          `“${node}” has both * and a special character such as a blank or a comma. Write * in place of that character too.`,
+        );
+      }
+      return node;
+    });
   return ["root", ...nodes].join(".");
+}
+
+/**
+ * Splits a list of paths at its commas.
+ * @param {string} list
+ * @throws {Error} if one of them does not begin with `root`
+ */
+export function splitPatterns(list) {
+  const patterns = (list.match(/(?:`[^`]*`|[^,;])+/g) ?? [])
+    .map((one) => one.trim())
+    .filter(Boolean);
+  if (patterns.length === 0 || patterns.some((one) => !/^root(?:\.(?!.*\sroot\.)|$)/.test(one))) {
+    throw new Error("Begin each path with root, and put commas between several paths.");
+  }
+  return patterns;
 }

@@ -11,6 +11,9 @@
 const TOKEN =
   /(?:root|(?<=`))\.[\p{L}\p{N}_:@#${}.*-]*--[\p{L}\p{N}_:@#${}.*-]*|--[^\r\n]*|\/\*[^]*?(?:\*\/|$)|'(?:[^']|'')*'?|"(?:[^"]|"")*"?|`(?:[^`]|``)*`?|[\p{L}\p{N}_:@#${}.]+|\S/gu;
 
+/** The optional semicolon before the END of a continuous query. */
+const BEFORE_END = /;(?:\s|--[^\n]*\n|\/\*(?:[^*]|\*(?!\/))*\*\/)*END\b/iy;
+
 /** The start of a syntax error's message. */
 const POSITION = /^[^:]*: line (\d+):(\d+) /;
 
@@ -81,7 +84,8 @@ export function splitStatements(text) {
   /** @type {Span | null} */
   let current = null;
   for (const { start, end, kind } of tokenize(text)) {
-    if (text[start] === ";") {
+    BEFORE_END.lastIndex = start;
+    if (text[start] === ";" && !BEFORE_END.test(text)) {
       current = null;
     } else if (current) {
       current.end = end;

@@ -8,6 +8,7 @@ export const UNKNOWN = "–";
 const INTEGER = new Intl.NumberFormat("en", { maximumFractionDigits: 0 });
 const THREE_DIGITS = new Intl.NumberFormat("en", { maximumSignificantDigits: 3 });
 const VALUE_DIGITS = 6;
+const HOUR_MS = 3_600_000;
 const BYTE_UNITS = ["B", "kB", "MB", "GB", "TB", "PB"];
 
 /**
@@ -92,16 +93,30 @@ export function formatElapsed(ms) {
   return ms < 1000 ? `${Math.round(ms)} ms` : `${THREE_DIGITS.format(ms / 1000)} s`;
 }
 
+/** @param {number} ms */
+export function formatLength(ms) {
+  return ms < 1000 ? formatElapsed(ms) : formatDuration(ms / 1000);
+}
+
 /**
- * Formats a time as in `2026-03-01 08:00:00.250`. A time that is outside the calendar remains a number.
+ * Formats a time as in `2026-03-01 08:00:00.250`, with its offset if the clocks show it twice. A time that is outside
+ * the calendar remains a number.
  * @param {number} ms since 1970
  * @param {string} [zone] the browser's by default
  */
 export function formatTime(ms, zone) {
-  const local = new Date(ms + offsetMs(new Date(ms), zone));
-  return Number.isNaN(local.getTime())
-    ? String(ms)
-    : local.toISOString().replace("T", " ").replace("Z", "");
+  const offset = offsetMs(new Date(ms), zone);
+  const local = new Date(ms + offset);
+  if (Number.isNaN(local.getTime())) {
+    return String(ms);
+  }
+  const isRepeated =
+    offsetMs(new Date(ms - HOUR_MS), zone) > offset ||
+    offsetMs(new Date(ms + HOUR_MS), zone) < offset;
+  const suffix = isRepeated
+    ? ` ${offset < 0 ? "-" : "+"}${new Date(Math.abs(offset)).toISOString().slice(11, 16)}`
+    : "";
+  return local.toISOString().replace("T", " ").replace("Z", suffix);
 }
 
 /**
@@ -129,7 +144,7 @@ function offsetMs(date, timeZone) {
 export function formatTimestamp(timestamp, zone) {
   const { ms, digits } = splitTimestamp(timestamp);
   const shown = formatTime(ms, zone);
-  return shown === String(ms) ? timestamp : shown + digits;
+  return shown === String(ms) ? timestamp : shown.replace(/\.\d+/, (fraction) => fraction + digits);
 }
 
 /**
@@ -137,7 +152,7 @@ export function formatTimestamp(timestamp, zone) {
  * @param {number} timestamp
  */
 export function formatSecond(timestamp) {
-  return formatTime(timestamp).replace(/\.\d+$/, "");
+  return formatTime(timestamp).replace(/\.\d+/, "");
 }
 
 /**

@@ -3,9 +3,10 @@ import { may } from "../app/access.js";
 import { currentLogin, execute, forgetLogin, selectRows } from "../app/api.js";
 import { quoteName, quoteText } from "../sql/quote.js";
 import { field } from "../ui/controls.js";
-import { openForm } from "../ui/dialog.js";
+import { openForm, showMessage } from "../ui/dialog.js";
 import { h } from "../ui/dom.js";
-import { ACCESS, grantStatement } from "./grants.js";
+import { notice } from "../ui/states.js";
+import { ACCESS, grant } from "./grants.js";
 
 /** The inputs for a new password, which must be typed twice. */
 function passwordFields() {
@@ -95,20 +96,20 @@ export async function grantAccess(user, onGranted) {
     name: "pattern",
     placeholder: "root.site17.**",
     required: true,
-    pattern: "\\s*root\\..+",
+    autocomplete: "off",
   });
   const choices = [
     ...(may("GRANT_USER_PRIVILEGE") ? ACCESS : []).map((access) => ({
       label: access.label,
       hint: access.privileges,
       global: Boolean(access.global),
-      statement: () => grantStatement(user, access, pattern.value.trim()),
+      grant: () => grant(user, access, pattern.value),
     })),
     ...roles.map(({ role }) => ({
       label: `The role ${role}`,
       hint: "All privileges of this role",
       global: true,
-      statement: () => `GRANT ROLE ${quoteName(role ?? "")} TO ${quoteName(user)}`,
+      grant: () => execute(`GRANT ROLE ${quoteName(role ?? "")} TO ${quoteName(user)}`),
     })),
   ];
   const access = h(
@@ -117,7 +118,11 @@ export async function grantAccess(user, onGranted) {
     choices.map(({ label }) => h("option", {}, label)),
   );
   const hint = h("small");
-  const patternField = field("Series", pattern, "root.** stands for all series.");
+  const patternField = field(
+    "Series",
+    pattern,
+    "root.** stands for all series. Put commas between several patterns.",
+  );
   const showChoice = () => {
     const choice = choices[access.selectedIndex];
     hint.textContent = choice?.hint ?? "";
@@ -129,6 +134,12 @@ export async function grantAccess(user, onGranted) {
     title: `Grant access to ${user}`,
     content: [h("div", {}, field("Access", access), hint), patternField],
     action: "Grant",
-    onSubmit: () => execute(choices[access.selectedIndex]?.statement() ?? "").then(onGranted),
+    onSubmit: async () => {
+      const result = await choices[access.selectedIndex]?.grant();
+      await onGranted();
+      if (result?.note) {
+        showMessage("Granted", notice("warn", result.note));
+      }
+    },
   });
 }

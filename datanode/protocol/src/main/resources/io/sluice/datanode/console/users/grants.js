@@ -1,6 +1,7 @@
-/** @file Reads the privileges of a user, and builds the statements that grant them. */
-import { selectRows } from "../app/api.js";
-import { quoteName, quotePattern } from "../sql/quote.js";
+/** @file Reads the privileges of a user, and grants and revokes them. */
+import { may } from "../app/access.js";
+import { execute, selectRows } from "../app/api.js";
+import { quoteName, quotePattern, splitPatterns } from "../sql/quote.js";
 
 /**
  * Privileges that a user has on one pattern.
@@ -46,12 +47,37 @@ export async function loadGrants(user, signal) {
 }
 
 /**
+ * Grants privileges, and returns a note if a pattern gives no access yet.
  * @param {string} user
  * @param {(typeof ACCESS)[number]} access
+ * @param {string} list of patterns
+ * @throws {Error} if a path is that of a site or a device, and not of its series
+ */
+export async function grant(user, { privileges, global }, list) {
+  const patterns = global ? [] : splitPatterns(list);
+  const isUnmatched = await Promise.all(patterns.map(matchesNone));
+  const unmatched = patterns.filter((_pattern, i) => isUnmatched[i]);
+  const incomplete = unmatched.find((pattern) => !pattern.endsWith("*"));
+  if (incomplete) {
+    throw new Error(
+      `No series matches ${incomplete}. To include all series below it, write ${incomplete}.**`,
+    );
+  }
+  const scope = global ? "root.**" : patterns.map(quotePattern).join(", ");
+  const { note } = await execute(
+    `GRANT USER ${quoteName(user)} PRIVILEGES ${privileges} ON ${scope}`,
+  );
+  const early = `No series matches ${unmatched.join(", ")} yet. The grant applies to those that appear later.`;
+  return { note: note || (unmatched.length > 0 ? early : "") };
+}
+
+/**
+ * Returns whether a pattern matches no series. That is unknown to a user who may not list all of them.
  * @param {string} pattern
  */
-export function grantStatement(user, { privileges, global }, pattern) {
-  return `GRANT USER ${quoteName(user)} PRIVILEGES ${privileges} ON ${global ? "root.**" : quotePattern(pattern)}`;
+async function matchesNone(pattern) {
+  const statement = `SHOW TIMESERIES ${quotePattern(pattern)} LIMIT 1`;
+  return may("READ_TIMESERIES") && (await execute(statement)).rows.length === 0;
 }
 
 /**
