@@ -37,6 +37,11 @@ public final class Browser implements AutoCloseable {
 
   /** Starts a browser that keeps its profile and its downloads in {@code directory}. */
   public Browser(Path directory) throws IOException {
+    this(directory, Map.of());
+  }
+
+  /** Starts a browser with further environment variables. */
+  Browser(Path directory, Map<String, String> environment) throws IOException {
     ExternalProgram.assumeInstalled(ExternalProgram.CHROMIUM, ExternalProgram.CHROMEDRIVER);
     ChromeOptions options =
         new ChromeOptions()
@@ -61,6 +66,7 @@ public final class Browser implements AutoCloseable {
     service =
         new ChromeDriverService.Builder()
             .usingDriverExecutable(ExternalProgram.CHROMEDRIVER.path().toFile())
+            .withEnvironment(environment)
             .build();
     service.start();
     try {
@@ -161,6 +167,11 @@ public final class Browser implements AutoCloseable {
 
   public String text(String selector) {
     return find(selector).getText();
+  }
+
+  /** Returns the text in an input. */
+  String value(String selector) {
+    return find(selector).getDomProperty("value");
   }
 
   int count(String selector) {

@@ -8,7 +8,10 @@ import io.sluice.it.HostInterfaces;
 import io.sluice.it.Sql;
 import io.sluice.it.TestClusters;
 import io.sluice.tools.local.LocalNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -155,6 +158,67 @@ class ConsoleStatementsIT extends PageSteps {
     browser.awaitText(".login", "18 earlier statements succeeded");
     screenshot("script-stopped");
     assertThat(count("root.stopped.d")).isEqualTo("18");
+  }
+
+  @Test
+  void aScriptIsCancelledFromAnotherPage() throws Exception {
+    startHeldScript("root.cancelled.d");
+    browser.click("nav a[href='#/nodes']");
+    browser.press("Cancel script");
+    browser.awaitText(".run-banner", "18 earlier statements succeeded");
+    assertThat(count("root.cancelled.d")).isEqualTo("18");
+  }
+
+  @Test
+  void commentsAndASemicolonBeforeEndAreAccepted() throws Exception {
+    query(
+        "-- means\nCREATE CQ means BEGIN SELECT avg(v) INTO root.cq.h(v) FROM root.cq.d GROUP BY (1h);\nEND; -- done");
+    browser.press("Run anyway");
+    browser.awaitText(".output", "Done in");
+    assertThat(table(node, "SHOW CONTINUOUS QUERIES").rows().toString())
+        .contains("means")
+        .doesNotContain(";");
+  }
+
+  @Test
+  void everyCompletedNameIsValidInAQuery() throws Exception {
+    run(node, "INSERT INTO root.site-2.d(time, temp-1, temp) VALUES (1, 7, 100)");
+    browser.type("textarea", "SELECT  FROM root.site-");
+    browser.awaitText(".completions", "site-2");
+    browser.keys(Keys.TAB, ".d", Keys.HOME, Keys.ARROW_RIGHT.toString().repeat(7), "te");
+    browser.awaitText(".completions", "`temp-1`");
+    browser.keys(Keys.TAB);
+ browser.press("Run");
+    browser.awaitText(".result td.number", "7");
+
+    Path lexer =
+        Path.of(
+            System.getProperty("sluice.root"),
+            "sql-grammar/src/main/antlr4/io/sluice/sql/grammar/SqlLexer.g4");
+    List<String> words =
+        Pattern.compile("'([A-Z_]+)'")
+            .matcher(Files.readString(lexer))
+            .results()
+            .map(word -> word.group(1))
+            .distinct()
+            .toList();
+    run(
+        node,
+        "INSERT INTO root.words.d(time, `%s`) VALUES (1%s)"
+            .formatted(String.join("`, `", words), ", 7".repeat(words.size())));
+    assertThat(
+            browser.evaluate(
+                """
+                const { execute } = await import('./app/api.js');
+                const names = await (await import('./query/names.js')).contextAt('SELECT a FROM root.words.d', 8).load();
+                const misread = names.length > 100 ? [] : ['too few names'];
+                for (const name of names) {
+                  const result = await execute(`SELECT ${name} FROM root.words.d`).catch(() => null);
+                  misread.push(...(Number(result?.rows[0]?.[1]) === 7 ? [] : [name]));
+                }
+                return misread;
+                """))
+        .isEqualTo(List.of());
   }
 
   @Test

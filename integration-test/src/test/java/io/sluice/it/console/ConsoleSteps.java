@@ -78,15 +78,4 @@ class ConsoleSteps extends PageSteps {
       browser.resize(1360, 900);
     }
   }
-
-  /** Asserts that an element is completely visible without any scrolling. */
-  void assertOnScreen(String selector) {
-    String script =
-        """
-        const { left, right, top, bottom } = document.querySelector(arguments[0]).getBoundingClientRect();
-        return left >= 0 && top >= 0 && right <= innerWidth && bottom <= innerHeight;
-        """;
-    Browser.eventually(
-        () -> assertThat(browser.evaluate(script, selector)).as(selector).isEqualTo(true));
-  }
 }

@@ -56,8 +56,7 @@ abstract class FleetCases extends ConsoleSteps {
     browser.press("Copy");
     browser.keys(Keys.ESCAPE);
     browser.type("[type=search]", Keys.chord(Keys.CONTROL, "v"));
-    assertThat(browser.evaluate("return document.querySelector('[type=search]').value"))
-        .isEqualTo(command);
+    assertThat(browser.value("[type=search]")).isEqualTo(command);
 
     browser.press("Join tokens");
     browser.awaitText("tbody tr", "site17", "Valid", "0 of 1");
@@ -176,9 +175,7 @@ abstract class FleetCases extends ConsoleSteps {
     browser.type("[name=edges]", "site*");
     browser.press("Apply");
     browser.awaitText("dialog [role=alert]", "already have another text");
-    assertThat(browser.evaluate("return document.querySelector('textarea').value"))
-        .asString()
-        .contains("plant/debug", "# of later edges");
+    assertThat(browser.value("textarea")).contains("plant/debug", "# of later edges");
     run(fleet.cloud(), "ALTER SENDERS '*' RESET mqtt_rules");
   }
 

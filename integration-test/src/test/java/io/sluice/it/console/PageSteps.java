@@ -1,5 +1,7 @@
 package io.sluice.it.console;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.sluice.it.Sql;
 import io.sluice.tools.demo.LiveFleet;
 import io.sluice.tools.local.LocalNode;
@@ -54,5 +56,16 @@ class PageSteps {
       browser.evaluate("(await import('./app/theme.js')).toggleTheme()");
       browser.saveScreenshot(Path.of(target, name + "-" + theme + ".png"));
     }
+  }
+
+  /** Asserts that an element is completely visible without any scrolling. */
+  void assertOnScreen(String selector) {
+    String script =
+        """
+        const { left, right, top, bottom } = document.querySelector(arguments[0]).getBoundingClientRect();
+        return left >= 0 && top >= 0 && right <= innerWidth && bottom <= innerHeight;
+        """;
+    Browser.eventually(
+        () -> assertThat(browser.evaluate(script, selector)).as(selector).isEqualTo(true));
   }
 }

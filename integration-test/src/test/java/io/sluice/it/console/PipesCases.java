@@ -43,8 +43,11 @@ abstract class PipesCases extends ConsoleSteps {
     screenshot("pipe-create");
     browser.type("[name=prefix]", "not a path", Keys.ENTER);
     browser.awaitText("dialog [role=alert]", "prefix");
-    run(fleet.edge(1), "ALTER PIPESINK `it's ``second``` (heartbeat_interval_seconds=1)");
+    browser.click("dialog .checkbox:last-child:not(fieldset *) input");
     browser.type("[name=prefix]", "root.annex", Keys.ENTER);
+    browser.awaitText(".card header .badge", "Stopped");
+    run(fleet.edge(1), "ALTER PIPESINK `it's ``second``` (heartbeat_interval_seconds=1)");
+    browser.press("Start");
 
     browser.awaitText("main .notice", "rejects some series", "RETRY PIPE `to_cloud` QUARANTINE");
     screenshot("pipe-warning");
@@ -59,7 +62,7 @@ abstract class PipesCases extends ConsoleSteps {
     browser.press("Start");
     browser.awaitText(".card header .badge", "Running");
     browser.press("Verify");
-    browser.awaitText("main", "Both ends have the same data", ": equal: ");
+    browser.awaitText("main", "both ends had the same data", ": equal: ");
     assertThat(browser.count(".result-table")).isZero();
     screenshot("pipe-verified");
   }
