@@ -1,5 +1,6 @@
 package io.sluice.it.console;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -23,6 +24,7 @@ import org.openqa.selenium.WebElement;
 final class ButtonWalk {
   private static final String SOURCES =
       "datanode/protocol/src/main/resources/io/sluice/datanode/console";
+  private static final int STEPS_MAX = 15;
   private static final Pattern LABEL =
       Pattern.compile("(?:\\bbutton\\(|copyButton\\(|iconButton\\(\\s*\"\\w+\",)\\s*\"([^\"]+)\"");
 
@@ -61,10 +63,16 @@ final class ButtonWalk {
   private final Set<String> pressed = new HashSet<>();
   private final Set<String> visited = new HashSet<>();
   private final Map<String, String> errors = new TreeMap<>();
-  private Set<String> spared = Set.of();
+  private final Set<String> spared;
 
-  /** Creates a walk that puts {@code values} into the inputs with these names. */
-  ButtonWalk(Browser browser, Map<String, String> values) {
+  /**
+   * Creates a walk.
+   *
+   * @param values for the inputs with these names
+   * @param spared the sequences of buttons, such as "Revoke > Revoke", whose last is not pressed
+   */
+  ButtonWalk(Browser browser, Map<String, String> values, Set<String> spared) {
+    this.spared = spared;
     this.browser = browser;
     this.values = values;
   }
@@ -72,11 +80,9 @@ final class ButtonWalk {
   /**
    * Walks through some pages of the open console.
    *
-   * @param spared the sequences of buttons, such as "Revoke > Revoke", whose last is not pressed
    * @return the errors that have appeared, by the page and the sequence of buttons
    */
-  Map<String, String> through(List<String> pages, Set<String> spared) {
-    this.spared = spared;
+  Map<String, String> through(List<String> pages) {
     visited.clear();
     errors.clear();
     for (String page : pages) {
@@ -93,7 +99,8 @@ final class ButtonWalk {
                 SETTLE
                     + """
                     const alert = scope.querySelector('dialog [role=alert], .output [role=alert], .empty button');
-                    const place = scope.ariaLabel ?? location.hash.replace(/\\?(?!view=|edge=).*/, '');
+                    const view = document.querySelector('.page-header :is([aria-label=View] [aria-pressed=true], h1 a)');
+                    const place = scope.ariaLabel ?? location.hash.split('?')[0] + (view?.textContent ?? '');
                     return [alert?.parentNode.textContent ?? '', place, ...buttons.map(labelOf)];
                     """);
     if (!found.getFirst().toString().isEmpty()) {
@@ -103,12 +110,13 @@ final class ButtonWalk {
         found.stream()
             .skip(2)
             .map(Object::toString)
-            .filter(label -> visited.add(isEverywhere(label) ? label : found.get(1) + label))
+            .filter(label -> visited.add(isEverywhere(label) ? label : (found.get(1) + label).replaceAll("\\d+", "0")))
             .toList();
     boolean isThere = true;
     for (String label : fresh) {
       List<String> longer = new ArrayList<>(path);
       longer.add(label);
+      assertThat(longer).as("buttons that keep appearing").hasSizeLessThan(STEPS_MAX);
       if (spared.stream().noneMatch(String.join(" > ", longer)::endsWith)) {
         // An earlier button can have removed this one.
         if ((isThere || replay(page, path)) && pressIfShown(label)) {

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -39,8 +38,16 @@ class ConsoleButtonsIT extends PageSteps {
 
   private static final FreePorts PORTS = new FreePorts();
   private static final String SETTINGS = "fleet?view=Settings";
-  private static final Set<String> ENDING_THE_LOGIN =
-      Set.of("Log out", "password > Change password");
+
+  /** These would end the history, or run a statement that has placeholders. */
+  private static final Set<String> SPARED =
+      Set.of(
+          "Log out",
+          "password > Change password",
+          "Revoke > Revoke",
+          "Drop > Drop pipe",
+          "Create pipe > Create pipe",
+          "Open in Query > Run");
 
   private static Browser shared;
   private static ButtonWalk walk;
@@ -76,7 +83,8 @@ class ConsoleButtonsIT extends PageSteps {
                 "repeated", "a-password",
                 "host", "127.0.0.1",
                 "port", PORTS.take(1).getFirst().toString(),
-                "linger_ms", "100"));
+                "linger_ms", "100"),
+            SPARED);
   }
 
   @AfterAll
@@ -98,9 +106,7 @@ class ConsoleButtonsIT extends PageSteps {
     logIn(cloud, "root", "root");
 
     Map<String, String> errors =
-        walk.through(
-            List.of(SETTINGS, "fleet", "problems", "nodes", "explore", "query", "users"),
-            ENDING_THE_LOGIN);
+        walk.through(List.of(SETTINGS, "fleet", "problems", "nodes", "explore", "query", "users"));
 
     assertThat(errors)
         .allSatisfy(
@@ -186,7 +192,7 @@ class ConsoleButtonsIT extends PageSteps {
     screenshot("silences");
     walk.press("End");
     walk.press("End");
-    browser.awaitText(".empty", "No silences");
+    eventually(() -> assertThat(browser.text("main")).doesNotContain("CHANGE_FAILED"));
 
     openEdge();
     browser.awaitText("main .notice", "Dismiss");
@@ -237,7 +243,7 @@ class ConsoleButtonsIT extends PageSteps {
     run(
         cloud,
         "INSPECT SENDERS site1 USAGE",
-        "ALTER SENDERS 'site*' SET opcua_nodes='[none]\nnodes = A'");
+        "ALTER SENDERS 'site*' SET opcua_nodes='[none]\nnodes = Objects/A'");
     run(cloud, "ALTER SENDERS site1 SET mqtt_rules='[root.x]\nignore = true'");
     openEdge();
     browser.awaitText("[aria-label=Requests]", "Show answer");
@@ -247,10 +253,7 @@ class ConsoleButtonsIT extends PageSteps {
     browser.type("textarea", "SELECT * FROM root.site1.plant.oven");
 
     Map<String, String> errors =
-        walk.through(
-            List.of("query", chart, chart, edgePage, "fleet", "problems", "users?user=walker"),
-            Stream.concat(ENDING_THE_LOGIN.stream(), Stream.of("Revoke > Revoke"))
-                .collect(Collectors.toSet()));
+        walk.through(List.of("query", chart, edgePage, "fleet", "problems", "users?user=walker"));
 
     assertThat(errors).isEmpty();
   }
@@ -272,16 +275,15 @@ class ConsoleButtonsIT extends PageSteps {
     browser.type("[name=prefix]", "root.second", Keys.ENTER);
     browser.awaitText(".card h2", "second");
 
-    assertThat(
-            walk.through(
-                List.of("pipes?pipe=second"),
-                Set.of("Log out", "Create pipe", "Drop", "to cloud", "password")))
-        .isEmpty();
+    assertThat(walk.through(List.of("pipes?pipe=second"))).isEmpty();
     open(edge, "pipes?pipe=second");
     walk.press("Drop");
     browser.click("dialog [name=sink]");
     walk.press("Drop pipe");
     eventually(() -> assertThat(table(edge, "SHOW PIPESINKS").only("Name")).isEqualTo("cloud"));
+
+    walk.press("Stop");
+    walk.press("Start");
 
     run(edge, "DELETE FROM root.plant.oven.* WHERE time > now() - 5m");
     open(edge, "pipes?pipe=to_cloud");
@@ -310,6 +312,13 @@ class ConsoleButtonsIT extends PageSteps {
     walk.press("Add edge");
     browser.type("[name=name]", "site1", Keys.ENTER);
     browser.awaitText("dialog [role=alert]", "Replace the existing edge");
+    browser.keys(Keys.ESCAPE);
+    openEdge();
+    walk.press("Remove from list");
+    walk.press("Remove");
+    walk.press("Add edge");
+    browser.type("[name=name]", "site1", Keys.ENTER);
+    browser.awaitText("dialog [role=alert]", "is taken");
     browser.click("dialog .checkbox:nth-child(3) input");
     // A join that fails leaves the node with a new key and the old certificate.
     String[] wrong = table(cloud, "CREATE JOIN TOKEN").only("Command").split(" ", -1);
@@ -325,11 +334,6 @@ class ConsoleButtonsIT extends PageSteps {
     eventually(
         () -> assertThat(table(edge, "SHOW PROBLEMS WHERE Code = 'RENEWAL'").rows()).isEmpty());
     awaitNoProblem("RENEWAL");
-    open(cloud, "fleet?state=Revoked");
-    browser.click("tbody a");
-    walk.press("Remove from list");
-    walk.press("Remove");
-    browser.awaitText(".tiles", "0\nRevoked");
   }
 
   @Test

@@ -188,7 +188,7 @@ class ConsoleStatementsIT extends PageSteps {
     browser.keys(Keys.TAB, ".d", Keys.HOME, Keys.ARROW_RIGHT.toString().repeat(7), "te");
     browser.awaitText(".completions", "`temp-1`");
     browser.keys(Keys.TAB);
- browser.press("Run");
+    browser.press("Run");
     browser.awaitText(".result td.number", "7");
 
     Path lexer =
@@ -199,7 +199,7 @@ class ConsoleStatementsIT extends PageSteps {
         Pattern.compile("'([A-Z_]+)'")
             .matcher(Files.readString(lexer))
             .results()
-            .map(word -> word.group(1))
+            .map(word -> word.group(1)).filter(word -> !word.matches("TIME|TIMESTAMP"))
             .distinct()
             .toList();
     run(

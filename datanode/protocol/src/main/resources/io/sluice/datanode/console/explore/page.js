@@ -182,7 +182,7 @@ export function explorePage(parameters, signal) {
         selection.total > SERIES_MAX &&
         notice(
           "info",
-          `Only ${SERIES_MAX} of ${formatCount(selection.total)} series are drawn. Click a missing one in the list to draw it. A download has all of them.`,
+          `Only ${SERIES_MAX} of ${formatCount(selection.total)} series are drawn. A download has all of them.`,
         ),
     );
   }
