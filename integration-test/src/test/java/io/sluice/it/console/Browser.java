@@ -99,9 +99,14 @@ public final class Browser implements AutoCloseable {
     eventually(() -> find(selector).click());
   }
 
-  /** Clicks the last button that has this text, which is the one in a dialog if there are two. */
+  /**
+   * Clicks the last button that has this text or label, which is the one in a dialog if there are
+   * two.
+   */
   public void press(String text) {
-    By button = By.xpath("(//button[normalize-space()='" + text + "'])[last()]");
+    By button =
+        By.xpath(
+            "(//button[normalize-space()='" + text + "' or @aria-label='" + text + "'])[last()]");
     eventually(() -> driver.findElement(button).click());
   }
 

@@ -1,7 +1,7 @@
 package io.sluice.it.console;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,7 +50,7 @@ final class ButtonWalk {
       """
       for (const input of scope.querySelectorAll('dialog :is(input, textarea):enabled')) {
         const example = input.required || input.type === 'textarea' ? input.placeholder : '';
-        const value = arguments[1][input.name] ?? (input.value || example);
+        const value = arguments[1][input.name]?.replace('#', Date.now()) ?? (input.value || example);
         if (input.type !== 'checkbox' && value !== input.value) {
           input.value = value;
           input.dispatchEvent(new Event('input', { bubbles: true }));
@@ -68,7 +68,7 @@ final class ButtonWalk {
   /**
    * Creates a walk.
    *
-   * @param values for the inputs with these names
+   * @param values for the inputs with these names; # stands for a new number
    * @param spared the sequences of buttons, such as "Revoke > Revoke", whose last is not pressed
    */
   ButtonWalk(Browser browser, Map<String, String> values, Set<String> spared) {
@@ -110,7 +110,12 @@ final class ButtonWalk {
         found.stream()
             .skip(2)
             .map(Object::toString)
-            .filter(label -> visited.add(isEverywhere(label) ? label : (found.get(1) + label).replaceAll("\\d+", "0")))
+            .filter(
+                label ->
+                    visited.add(
+                        isEverywhere(label)
+                            ? label
+                            : (found.get(1) + label).replaceAll("\\d+", "0")))
             .toList();
     boolean isThere = true;
     for (String label : fresh) {

@@ -78,7 +78,7 @@ class ConsoleButtonsIT extends PageSteps {
         new ButtonWalk(
             shared,
             Map.of(
-                "name", "walker",
+                "name", "walker#",
                 "password", "a-password",
                 "repeated", "a-password",
                 "host", "127.0.0.1",
@@ -172,6 +172,17 @@ class ConsoleButtonsIT extends PageSteps {
         () ->
             assertThat(browser.text("tbody")).containsOnlyOnce("# own").doesNotContain("Replaced"));
     browser.resize(1360, 900);
+
+    edge.pause();
+    try {
+      run(cloud, "ALTER SENDERS site1 SET mqtt_rules='# pending'");
+      openEdge();
+      browser.click("[data-kind=mqtt_rules] button");
+      walk.press("Show the stored text");
+      assertThat(browser.value("textarea")).isEqualTo("# pending");
+    } finally {
+      edge.resume();
+    }
   }
 
   @Test
@@ -244,18 +255,27 @@ class ConsoleButtonsIT extends PageSteps {
         cloud,
         "INSPECT SENDERS site1 USAGE",
         "ALTER SENDERS 'site*' SET opcua_nodes='[none]\nnodes = Objects/A'");
-    run(cloud, "ALTER SENDERS site1 SET mqtt_rules='[root.x]\nignore = true'");
+
     openEdge();
     browser.awaitText("[aria-label=Requests]", "Show answer");
     String edgePage = browser.url().split("#/", -1)[1];
     String chart = "explore?series=root.site1.plant.oven.heat&series=root.site1.plant.oven.state";
     open(cloud, "query");
-    browser.type("textarea", "SELECT * FROM root.site1.plant.oven");
+    query("SELECT * FROM root.site1.plant.oven");
+    browser.press("Table");
+    walk.press("Next page");
+    browser.awaitText(".pager", "101–120 of 120");
+    walk.press("Previous page");
 
     Map<String, String> errors =
-        walk.through(List.of("query", chart, edgePage, "fleet", "problems", "users?user=walker"));
+        walk.through(List.of("query", chart, edgePage, "fleet", "problems", "users?user=jo:hn"));
 
     assertThat(errors).isEmpty();
+    open(cloud, "explore");
+    walk.press("Saved views");
+    walk.press("Delete");
+    walk.press("Delete");
+    browser.awaitText("dialog", "No saved views");
   }
 
   @Test
@@ -363,6 +383,7 @@ class ConsoleButtonsIT extends PageSteps {
   private void join() throws Exception {
     walk.press("Create token");
     browser.awaitText(".command code", "sluice join");
+    walk.press("Copy");
     edge.maintain(
         browser.text(".command code").replace("sluice ", "").replace("'", "").split(" ", -1));
     browser.keys(Keys.ESCAPE);

@@ -199,7 +199,8 @@ class ConsoleStatementsIT extends PageSteps {
         Pattern.compile("'([A-Z_]+)'")
             .matcher(Files.readString(lexer))
             .results()
-            .map(word -> word.group(1)).filter(word -> !word.matches("TIME|TIMESTAMP"))
+            .map(word -> word.group(1))
+            .filter(word -> !word.matches("TIME|TIMESTAMP"))
             .distinct()
             .toList();
     run(
