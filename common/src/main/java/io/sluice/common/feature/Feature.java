@@ -79,7 +79,7 @@ public enum Feature {
   QUOTED_NAMES(7, "wildcards that match names in backquotes"),
   SAMPLING(7, "the sampling of series"),
   SUMS_WITHOUT_NAN(7, "statistics that skip NaN"),
-  COUNTER_RUNS(7, "statistics of counters that recognize dips and false zeros"),
+  COUNTER_RUNS(7, "statistics of counters that recognize dips and false readings"),
   QUERY_DIALECT(7, "continuous queries without HOLD or RAW, or with the syntax of 0.7.0,"),
   CLUSTER_SECRET(7, "the cluster secret"),
   UNLISTED_ADDRESSES(7, "the refusal of senders without a user at a cloud with an authority");

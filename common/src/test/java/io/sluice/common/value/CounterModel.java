@@ -4,6 +4,8 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The increase of a counter as the manual describes it, in exact arithmetic.
@@ -29,7 +31,13 @@ public record CounterModel(double wrapsAt, double tolerance) {
       int event = random.nextInt(16);
       for (int left = random.nextInt(3); left >= 0; left--) {
         total += random.nextBoolean() ? 0 : random.nextInt(3);
-        readings.add(event == 0 ? left * 7L : event < 3 ? total - random.nextInt(4) : total);
+        readings.add(
+            switch (event) {
+              case 0 -> left * 7L;
+              case 1, 2 -> total - random.nextInt(4);
+              case 3 -> left == 1 ? total : total * random.nextInt(1, 6) / 2;
+              default -> total;
+            });
       }
       total =
           switch (random.nextInt(30)) {
@@ -59,28 +67,49 @@ public record CounterModel(double wrapsAt, double tolerance) {
   /** Returns the step to each reading, if nothing is known of those before and after them. */
   public double[] ofGroup(List<BigDecimal> readings, boolean defersDips) {
     List<Integer> changes = changes(readings);
-    List<BigDecimal> values = changes.stream().map(readings::get).toList();
+    List<Integer> kept = kept(readings);
     double[] steps = new double[readings.size()];
-    List<BigDecimal> totals = new ArrayList<>(List.of(BigDecimal.ZERO));
-    BigDecimal shown = BigDecimal.ZERO;
-    for (int i = 1; i < values.size(); i++) {
-      BigDecimal from = values.get(i - 1);
-      BigDecimal to = values.get(i);
-      boolean wasFalse =
-          i > 1
-              && from.movePointRight(1).compareTo(values.get(i - 2)) <= 0
-              && isTotal(values.get(i - 2))
-              && isWithinATenth(values.get(i - 2), to);
-      totals.add(
-          wasFalse
-              ? totals.get(i - 2).add(to.subtract(values.get(i - 2)))
-              : totals.get(i - 1).add(step(from, to)));
-      boolean waits = defersDips && tolerance < 0 && step(from, to).signum() < 0;
-      BigDecimal total = totals.get(waits ? i - 1 : i);
-      steps[changes.get(i)] = total.subtract(shown).doubleValue();
-      shown = total;
+    for (int i = 1; i < kept.size(); i++) {
+      steps[kept.get(i)] =
+          step(readings.get(kept.get(i - 1)), readings.get(kept.get(i))).doubleValue();
+    }
+    for (int i = changes.size() - 1; i > 0 && defersDips && tolerance < 0; i--) {
+      double dip =
+          step(readings.get(changes.get(i - 1)), readings.get(changes.get(i))).doubleValue();
+      if (dip < 0) {
+        steps[changes.get(i)] -= dip;
+        if (i + 1 < changes.size()) {
+          steps[changes.get(i + 1)] += dip;
+        }
+      }
     }
     return steps;
+  }
+
+  /** Returns the {@link #changes} that are not false. */
+  public List<Integer> kept(List<BigDecimal> readings) {
+    List<Integer> changes = changes(readings);
+    List<BigDecimal> values = changes.stream().map(readings::get).toList();
+    return IntStream.range(0, values.size())
+        .filter(
+            i ->
+                i == 0
+                    || i == values.size() - 1
+                    || !isFalse(values.get(i - 1), values.get(i), values.get(i + 1)))
+        .mapToObj(changes::get)
+        .toList();
+  }
+
+  private boolean isFalse(BigDecimal before, BigDecimal value, BigDecimal after) {
+    boolean apart =
+        Stream.of(before, after)
+            .noneMatch(other -> isWithinATenth(other, value) && isWithinATenth(value, other));
+    boolean returns =
+        after.subtract(before).abs().movePointRight(1).compareTo(value.subtract(before).abs()) <= 0;
+    return isTotal(before)
+        && apart
+        && isWithinATenth(before, after)
+        && (returns || value.movePointRight(1).compareTo(before) <= 0);
   }
 
   /** Returns the step between two values on their own. */

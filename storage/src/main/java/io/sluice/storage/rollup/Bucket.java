@@ -47,13 +47,14 @@ public record Bucket(
    *
    * @param area the integral in values times ticks, if each value holds until the next
    * @param longestGap the most ticks between two adjacent points
-   * @param fall the size of the only decrease: 0 if there is none, and NaN if there are several
+   * @param fall the size of the only decrease: 0 if there is none, and NaN if there are several or
+   *     a counter has a false reading
    * @param counter null if an outdated rollup does not determine it
    */
   public record Steps(double area, long longestGap, double fall, Counter counter) {}
 
   /** The other components of the {@code CounterRun} of a counter without attributes. */
-  public record Counter(long resumed, double increase, long previous) {}
+  public record Counter(long second, long from, double increase, long to, long previous) {}
 
   public static Bucket ofTimes(TimeRange times, long count) {
     return new Bucket(Detail.TIMES, times, count, 0, 0, 0, 0, 0, null);

@@ -21,7 +21,7 @@ public abstract class BucketCoder {
           Bucket.Detail.STEPS);
 
   private static final Bucket.Steps NO_STEPS =
-      new Bucket.Steps(0, 0, 0, new Bucket.Counter(0, 0, 0));
+      new Bucket.Steps(0, 0, 0, new Bucket.Counter(0, 0, 0, 0, 0));
   private static final Bucket BLANK = Bucket.ofTimes(new TimeRange(0, 0), 0);
 
   /**
@@ -44,8 +44,8 @@ public abstract class BucketCoder {
   /** The area, the longest gap and the increase. */
   private static final int STEP_FIELDS = 2 * TOTAL_FIELDS + 1;
 
-  /** The resumed and the previous value of a counter. */
-  private static final int COUNTER_FIELDS = 2;
+  /** The four values of a {@link Bucket.Counter}, and whether it has an increase. */
+  private static final int COUNTER_FIELDS = 5;
 
   /** Rollups of version 2 compared integers as doubles, which are exact up to this size. */
   private static final double EXACT_INTEGER_MAX = 0x1p53;
@@ -152,33 +152,41 @@ public abstract class BucketCoder {
     fallKind = (int) integer(fallKind, USUAL_FALLS.indexOf(actual.fall()));
     double area = total(evenArea, actual.area(), factor);
     longestGap = integer(longestGap, actual.longestGap());
-    long resumed = first;
-    long previous = first;
-    double evenIncrease = fallKind == SEVERAL_FALLS ? increase : end - start;
-    if (!outdated) {
-      resumed = toValue(integer(firstCode, toCode(actual.counter().resumed(), scale)), scale);
-      previous = toValue(integer(lastCode, toCode(actual.counter().previous(), scale)), scale);
-      if (fallKind != SEVERAL_FALLS
-          || 2 * Bucket.number(type, least) > Bucket.number(type, greatest)) {
-        evenIncrease = Math.max(end, Bucket.number(type, previous)) - Bucket.number(type, resumed);
-      }
+    Bucket.Counter counter = null;
+    if (outdated) {
+      total(0, 0, factor);
+    } else {
+      boolean resets =
+          fallKind == SEVERAL_FALLS
+              && 2 * Bucket.number(type, least) <= Bucket.number(type, greatest);
+      counter = codeCounter(actual.counter(), firstCode, resets, factor);
     }
-    increase = total(evenIncrease, actual.counter().increase(), factor);
     double fall =
         fallKind >= 0 ? USUAL_FALLS.get(fallKind) : total(start - end, actual.fall(), factor);
-    // Version 2 took every decrease for a reset, and did not record the value after a low one.
-    boolean determined =
-        !outdated
-            || (fall == 0
-                && (end < 2 * start || start == end)
-                && Math.max(-start, end) < EXACT_INTEGER_MAX);
-    var steps =
-        new Bucket.Steps(
-            area,
-            longestGap,
-            fall,
-            determined ? new Bucket.Counter(resumed, increase, previous) : null);
+    // Version 2 has no inner values. A rise by at most a tenth is the same without them.
+    if (outdated
+        && fall == 0
+        && 10 * (end - start) <= Math.abs(end)
+        && Math.max(-start, end) < EXACT_INTEGER_MAX) {
+      counter = new Bucket.Counter(last, last, Double.NaN, first, first);
+    }
+    var steps = new Bucket.Steps(area, longestGap, fall, counter);
     return new Bucket(detail, times, count, first, last, least, greatest, sum, steps);
+  }
+
+  private Bucket.Counter codeCounter(
+      Bucket.Counter actual, long firstCode, boolean resets, double factor) {
+    int scale = scale();
+    long second = integer(firstCode, toCode(actual.second(), scale));
+    long previous = integer(lastCode + firstCode - second, toCode(actual.previous(), scale));
+    long from = toValue(integer(second, toCode(actual.from(), scale)), scale);
+    long to = toValue(integer(previous, toCode(actual.to(), scale)), scale);
+    boolean given = !Double.isNaN(actual.increase());
+    boolean keeps = integer(second == lastCode ? 0 : 1, given ? 1 : 0) == 1;
+    double rise = Bucket.number(type, to) - Bucket.number(type, from);
+    increase = total(!keeps ? 0 : resets ? increase : rise, given ? actual.increase() : 0, factor);
+    return new Bucket.Counter(
+        toValue(second, scale), from, keeps ? increase : Double.NaN, to, toValue(previous, scale));
   }
 
   /** No other field is predicted from the steps. */
@@ -205,7 +213,9 @@ public abstract class BucketCoder {
                   bucket.last(),
                   bucket.least(),
                   bucket.greatest(),
-                  counter.resumed(),
+                  counter.second(),
+                  counter.from(),
+                  counter.to(),
                   counter.previous())
               .allMatch(value -> toValue(toCode(value, scale), scale) == value)) {
         return scale;

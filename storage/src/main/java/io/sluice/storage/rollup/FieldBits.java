@@ -8,7 +8,7 @@ import java.util.Arrays;
  * its length since the previous record, and then its digits. A field that stays 0 takes one bit.
  */
 final class FieldBits {
-  private static final int FIELDS_MAX = 20;
+  private static final int FIELDS_MAX = 23;
 
   private FieldBits() {}
 

@@ -115,7 +115,11 @@ class CounterRollupsTest {
     assertThat(steps)
         .map(Bucket.Steps::counter)
         .containsExactly(
-            new Bucket.Counter(52_000, 7, 52_000), null, null, null, new Bucket.Counter(0, 0, 0));
+            new Bucket.Counter(52_007, 52_007, Double.NaN, 52_000, 52_000),
+            null,
+            null,
+            null,
+            new Bucket.Counter(0, 0, Double.NaN, 0, 0));
     assertThat(steps).map(Bucket.Steps::area).startsWith(104_003.0, 52_007.0, 52_009.0);
     var sums = new BucketCoder.Decoder(segment, Bucket.Detail.SUM, /* outdated= */ true);
     assertThat(Stream.generate(sums::next).limit(3).map(Bucket::sum))

@@ -3,7 +3,6 @@ package io.sluice.storage.read;
 import io.sluice.common.value.CounterModel;
 import io.sluice.storage.read.series.Statistic;
 import io.sluice.storage.read.series.StepRule;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
@@ -57,7 +56,7 @@ public final class StatisticsModel {
               .sum();
       case FIRST_FINITE -> finite.length == 0 ? Double.NaN : finite[0];
       case LAST_FINITE -> finite.length == 0 ? Double.NaN : finite[finite.length - 1];
-      case RUN_FIRST, RUN_RESUMED, RUN_INCREASE, RUN_PREVIOUS, RUN_LAST ->
+      case RUN_FIRST, RUN_SECOND, RUN_FROM, RUN_INCREASE, RUN_TO, RUN_PREVIOUS, RUN_LAST ->
           runOf(List.copyOf(points.values()), rule).get(Statistic.RUN.indexOf(statistic));
     };
   }
@@ -66,23 +65,37 @@ public final class StatisticsModel {
     List<Object> finite = all.stream().filter(value -> Double.isFinite(number(value))).toList();
     if (finite.isEmpty()) {
       Object zero = all.getFirst() instanceof Float ? (Object) 0f : (Object) 0.0;
-      return List.of(zero, zero, Double.NaN, zero, zero);
+      Object none = all.getFirst() instanceof Float ? (Object) Float.NaN : (Object) Double.NaN;
+      return List.of(none, zero, zero, Double.NaN, zero, zero, zero);
     }
     List<Object> values =
         CounterModel.changes(finite.stream().map(CounterModel::exact).toList()).stream()
             .map(finite::get)
             .toList();
-    double first = number(values.getFirst());
-    boolean resumes = values.size() > 1 && (first <= 0 || number(values.get(1)) >= 2 * first);
-    List<Object> rest = values.subList(resumes ? 1 : 0, values.size());
-    double[] steps =
-        new CounterModel(rule.wrapsAt(), rule.tolerance())
-            .ofGroup(rest.stream().map(CounterModel::exact).toList(), /* defersDips= */ true);
+    var model = new CounterModel(rule.wrapsAt(), rule.tolerance());
+    List<Object> inner =
+        model.kept(values.stream().map(CounterModel::exact).toList()).stream()
+            .filter(i -> i > 0 && i < values.size() - 1)
+            .map(values::get)
+            .toList();
+    double increase =
+        IntStream.range(1, inner.size())
+            .mapToDouble(
+                i ->
+                    model
+                        .step(
+                            CounterModel.exact(inner.get(i - 1)), CounterModel.exact(inner.get(i)))
+                        .doubleValue())
+            .sum();
+    Object second = values.get(Math.min(1, values.size() - 1));
+    Object previous = values.get(Math.max(0, values.size() - 2));
     return List.of(
         values.getFirst(),
-        rest.getFirst(),
-        Arrays.stream(steps).sum(),
-        rest.get(Math.max(0, rest.size() - 2)),
-        rest.getLast());
+        second,
+        inner.isEmpty() ? second : inner.getFirst(),
+        inner.isEmpty() ? Double.NaN : increase,
+        inner.isEmpty() ? previous : inner.getLast(),
+        previous,
+        values.getLast());
   }
 }

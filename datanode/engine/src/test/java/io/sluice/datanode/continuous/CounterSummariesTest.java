@@ -29,13 +29,15 @@ class CounterSummariesTest {
               "(@21, 52000.0)",
               "(@41, 52003.0)",
               "(@55, 1.0), (@71, 0.0), (@91, 0.0), (@111, 52007.0)",
-              "(@55, 52003.0)")) {
+              "(@55, 52003.0)",
+              "(@131, 99999.0)",
+              "(@151, 52008.0)")) {
         db.run("INSERT INTO root.r.meter(time, kwh) VALUES " + row);
         now += 10;
         query.runAt(now);
       }
       assertThat(db.rows("SELECT kwh FROM root.s.d WHERE kwh != 0"))
-          .containsExactly("40=3.0", "110=4.0");
+          .containsExactly("40=3.0", "110=4.0", "150=1.0");
 
       var random = new Random(1);
       for (int left = 20; left > 0; left--) {
@@ -45,7 +47,11 @@ class CounterSummariesTest {
                 ? "INSERT INTO root.r.meter(time, running) VALUES (@%d, false), (@%d, true)"
                     .formatted(second, second + 25)
                 : "INSERT INTO root.r.meter(time, kwh) VALUES (@%d, %d.0)"
-                    .formatted(second, random.nextInt(3) == 0 ? 0 : 52_000 + random.nextInt(4)));
+                    .formatted(
+                        second,
+                        random.nextInt(3) == 0
+                            ? 33_000 * random.nextInt(4)
+                            : 52_000 + random.nextInt(4)));
         now += 10;
         query.runAt(now);
         assertThat(db.rows("SELECT kwh FROM root.s.d"))

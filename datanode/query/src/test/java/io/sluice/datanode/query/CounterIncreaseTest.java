@@ -93,6 +93,16 @@ class CounterIncreaseTest {
       INT32   |  | 52000 52003 -9999 52007 0                    | 0 3 0 4 0
       DOUBLE  |  | 52.5 0 52.75                                 | 0 0 0.25
       DOUBLE  |  | 0 0 52000 52000 52003 52007                  | 0 0 0 0 3 4
+      INT32   |  | 500 501 65535 502 504                        | 0 1 0 1 2
+      DOUBLE  |  | 500.5 501 1e9 1e9 NaN 1e9 501 503            | 0 0.5 0 0 0 0 0 2
+      INT32   |  | 52000 52001 26000 52002                      | 0 1 0 1
+      INT32   |  | 52000 52001 46000 46000 52002 17 52004       | 0 1 0 0 1 0 2
+      INT32   |  | 500 9000 501 9000 502 503                    | 0 0 0 0 2 1
+      INT32   |  | 52000 200 52001 201 202                      | 0 0 0 201 1
+      INT32   |  | 500 501 65535 65536                          | 0 1 65034 1
+      INT32   |  | 150 80 160 240 80 160                        | 0 80 80 80 80 80
+      INT32   | ,'wrapsAt'='65536' | 500 501 65535 502          | 0 1 0 1
+      INT32   | ,'tolerance'='0'   | 500 1000 500 1000          | 0 500 500 500
       INT32   |  | 0 1000 2000                                  | 0 1000 1000
       INT32   |  | 52000 52003 0 0 1 4                          | 0 3 0 0 1 3
       INT32   |  | 52000 52003 2 4                              | 0 3 2 2
@@ -137,6 +147,8 @@ class CounterIncreaseTest {
       v@quality = 192      | 500 503 17 505 506 507 | 192 192 64 64 192 192 | 0 3 0 0 3 1
       ok = 192             | 500 503 17 18 504 507  | 192 192 64 64 192 192 | 0 3 0 0 1 3
       ok = 192             | 500 503 99999 504 507  | 192 192 64 192 192    | 0 3 0 1 3
+      v > 0                | 500 503 99999 0 504    | 192 192 192 192 192   | 0 3 0 0 1
+      ok = 192             | 500 503 99999 504 507  | 192 192 192 192 192   | 0 3 0 1 3
       """)
   void aRejectedReadingDoesNotCount(String condition, String readings, String flags, String steps)
       throws StatusException {
@@ -167,6 +179,18 @@ class CounterIncreaseTest {
         "select counter_increase(night) from root.a.d hold where night and",
         numbers("0 0 0 0 1 0 0 0 1 0"),
         1,
+        100);
+  }
+
+  @Test
+  void aFalseReadingAtTheStartOfTheSelectedTimeAddsNothingOfTheTimeBefore() throws StatusException {
+    insert("v", "DOUBLE", words("500 502 550 600 99999 603 604"));
+    insert("night", "BOOLEAN", words("true true false false true true true"));
+    check(
+        "select counter_increase(v) from root.a.d hold where night and",
+        numbers("0 2 0 0 0 3 1"),
+        1,
+        2,
         100);
   }
 

@@ -295,17 +295,24 @@ public final class HeldModel {
               accepted.stream().map(time -> CounterModel.exact(values[time])).toList();
           double[] ofReadings = model.ofSeries(readings, !selectsTime);
           double[] steps = new double[values.length];
+          List<Integer> kept = model.kept(readings);
+          double base = readings.isEmpty() ? 0 : readings.getFirst().doubleValue();
           for (int i = 1; i < accepted.size(); i++) {
             int time = accepted.get(i);
+            double latest = readings.get(i - 1).doubleValue();
+            boolean afterFalse = base != latest;
             int rejected = time - 1;
-            while (rejected > accepted.get(i - 1)
-                && (values[rejected] == null || number(values[rejected]) <= 0)) {
+            while (rejected > (afterFalse ? 0 : accepted.get(i - 1))
+                && (values[rejected] == null
+                    || number(values[rejected]) <= 0
+                    || (afterFalse && number(values[rejected]) == latest))) {
               rejected--;
             }
             double value = number(values[time]);
             boolean closer =
-                Math.abs(value - number(values[rejected]))
-                    < Math.abs(value - readings.get(i - 1).doubleValue());
+                kept.contains(i)
+                    && Math.abs(value - number(values[rejected])) < Math.abs(value - base);
+            base = kept.contains(i) ? value : base;
             steps[time] =
                 selectsTime && closer
                     ? model

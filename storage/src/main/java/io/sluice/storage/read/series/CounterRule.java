@@ -6,11 +6,11 @@ import java.util.Optional;
 import org.apache.tsfile.enums.TSDataType;
 
 /**
- * The steps of a counter. A step depends on the new value and on the last two different values
- * before it, so a repeated reading changes nothing (ADR 133).
+ * The steps of a counter. The different values before and after a reading decide whether it is
+ * false, so a repeated reading changes nothing. The steps lead from one <em>kept</em> reading,
+ * which is not false, to the next (ADR 133).
  *
  * <p>Values are finite, and have the form of those in a {@link Bucket}, which keeps integers exact.
- * If no value precedes {@code latest}, then {@code previous} equals it.
  *
  * @param defersDips whether the negative step of a dip waits for the next change
  */
@@ -42,13 +42,19 @@ public record CounterRule(boolean floating, double wrapsAt, double tolerance, bo
     return new CounterRule(floating, wrapsAt, tolerance, /* defersDips= */ false);
   }
 
-  /** Returns the step to {@code next}, which differs from {@code latest}. */
-  public double step(long previous, long latest, long next) {
-    if (isFarBelow(previous, latest) && isTotal(previous) && isAtLevel(previous, next)) {
-      return difference(previous, next) - directStep(previous, latest);
-    }
-    return deferred(previous, latest)
-        + (deferred(latest, next) == 0 ? directStep(latest, next) : 0);
+  /** Returns whether a value is false, given the different values before and after it. */
+  public boolean isFalse(long before, long value, long after) {
+    return mayBeFalse(before, value)
+        && isJump(value, after)
+        && isAtLevel(before, after)
+        && (isFarBelow(before, value)
+            || DIP_DIVISOR * Math.abs(difference(before, after))
+                <= Math.abs(difference(before, value)));
+  }
+
+  /** Returns whether it depends on the next different value if a value is false. */
+  public boolean mayBeFalse(long before, long value) {
+    return isJump(before, value) && isTotal(before);
   }
 
   /** Returns the negative step that a dip leaves to the next change, and otherwise 0. */
@@ -68,15 +74,10 @@ public record CounterRule(boolean floating, double wrapsAt, double tolerance, bo
     return tolerance == StepRule.RELATIVE && isAtLevel(from, to) ? rise : Math.max(0, number(to));
   }
 
-  /** Returns false if {@link #step} has the same result for every previous value. */
+  /** Returns false if the step to {@code next} is the same whatever precedes {@code latest}. */
   public boolean dependsOnPrevious(long latest, long next) {
-    return (mayResume(latest, next) && number(next) >= AFTER_DIP_MIN)
+    return (isJump(latest, next) && number(next) >= AFTER_DIP_MIN)
         || (defersDips && (floating || Math.abs(number(latest)) >= AFTER_DIP_MIN));
-  }
-
-  /** Returns false if the next different value shows that a value is no false low reading. */
-  public boolean mayResume(long value, long next) {
-    return isZero(value) || number(next) >= 2 * number(value);
   }
 
   /**
@@ -93,11 +94,15 @@ public record CounterRule(boolean floating, double wrapsAt, double tolerance, bo
     return number(value) <= 0;
   }
 
-  /** Returns whether a low reading before or after a value can be false. */
+  /** Returns whether the reading after a value can be false. */
   public boolean isTotal(long value) {
     double number = number(value);
     return tolerance != 0
         && number >= (number == Math.rint(number) ? WHOLE_TOTAL_MIN : FRACTIONAL_TOTAL_MIN);
+  }
+
+  private boolean isJump(long from, long to) {
+    return !isAtLevel(from, to) || !isAtLevel(to, from);
   }
 
   private boolean isFarBelow(long level, long value) {
@@ -149,30 +154,27 @@ public record CounterRule(boolean floating, double wrapsAt, double tolerance, bo
         || (tolerance == StepRule.RELATIVE
             && (wrapsAt == 0 || difference(bucket.least(), bucket.greatest()) <= wrapsAt / 2))) {
       increase = stored.increase();
-    } else if (isZero(bucket.first())
-        || !isSame(bucket.first(), stored.resumed())
-        || mayHaveFalseLow(bucket)) {
+    } else if (Double.isNaN(fall)) {
       return Optional.empty();
+    } else if (difference(bucket.first(), stored.second()) < 0
+        || difference(stored.previous(), bucket.last()) < 0) {
+      // The only decrease is the first or the last step, which the increase does not include.
+      increase = stored.increase();
     } else if (fall <= tolerance) {
-      increase = difference(bucket.first(), bucket.last());
+      increase = difference(stored.from(), stored.to());
     } else if (isOverflow(fall)) {
-      increase = differenceWithOverflow(bucket.first(), bucket.last());
+      increase = differenceWithOverflow(stored.from(), stored.to());
     } else {
       return Optional.empty();
     }
     return Optional.of(
         new CounterRun(
-            bucket.first(), stored.resumed(), increase, stored.previous(), bucket.last()));
-  }
-
-  /**
-   * Examines a bucket that begins above zero. After its only decrease, no value exceeds the last
-   * one.
-   */
-  private boolean mayHaveFalseLow(Bucket bucket) {
-    double before = number(bucket.least()) + bucket.steps().fall();
-    return isFarBelow(bucket.greatest(), bucket.least())
-        && tolerance != 0
-        && !(DIP_DIVISOR * (before - number(bucket.last())) > before);
+            bucket.first(),
+            stored.second(),
+            stored.from(),
+            increase,
+            stored.to(),
+            stored.previous(),
+            bucket.last()));
   }
 }

@@ -33,11 +33,15 @@ public enum Statistic {
   /** As DOUBLE; NaN if no value is finite. */
   FIRST_FINITE,
   LAST_FINITE,
-  /** This and the following are the components of the {@link CounterRun} of the finite values. */
+  /**
+   * This and the following are the components of the {@link CounterRun} of the finite values. This
+   * one is NaN if there are none.
+   */
   RUN_FIRST,
-  RUN_RESUMED,
-  /** NaN if no value is finite. */
+  RUN_SECOND,
+  RUN_FROM,
   RUN_INCREASE,
+  RUN_TO,
   RUN_PREVIOUS,
   RUN_LAST,
   /** As {@link #SUM}, without NaN. */
@@ -46,7 +50,7 @@ public enum Statistic {
 
   /** The statistics of a {@link CounterRun}, in the order of its components. */
   public static final List<Statistic> RUN =
-      List.of(RUN_FIRST, RUN_RESUMED, RUN_INCREASE, RUN_PREVIOUS, RUN_LAST);
+      List.of(RUN_FIRST, RUN_SECOND, RUN_FROM, RUN_INCREASE, RUN_TO, RUN_PREVIOUS, RUN_LAST);
 
   /** The sum and the count of the values other than NaN. */
   public static final List<Statistic> WITHOUT_NAN = List.of(SUM_WITHOUT_NAN, COUNT_WITHOUT_NAN);
@@ -64,7 +68,8 @@ public enum Statistic {
       case LEAST, GREATEST -> Bucket.Detail.EXTREMES;
       case SUM, SUM_WITHOUT_NAN, COUNT_WITHOUT_NAN -> Bucket.Detail.SUM;
       case AREA, COVERED, INCREASE, FIRST_FINITE, LAST_FINITE -> Bucket.Detail.STEPS;
-      case RUN_FIRST, RUN_RESUMED, RUN_INCREASE, RUN_PREVIOUS, RUN_LAST -> Bucket.Detail.STEPS;
+      case RUN_FIRST, RUN_SECOND, RUN_FROM, RUN_INCREASE, RUN_TO, RUN_PREVIOUS, RUN_LAST ->
+          Bucket.Detail.STEPS;
     };
   }
 

@@ -115,7 +115,7 @@ final class StepSums {
       case INCREASE -> directSteps;
       case FIRST_FINITE -> run.isEmpty() ? Double.NaN : rule.number(run().first());
       case LAST_FINITE -> run.isEmpty() ? Double.NaN : rule.number(run().last());
-      case RUN_INCREASE -> run.isEmpty() ? Double.NaN : run().increase();
+      case RUN_INCREASE -> run().increase();
       default -> throw new IllegalArgumentException(statistic + " is not a sum of steps");
     };
   }
@@ -127,6 +127,9 @@ final class StepSums {
   Bucket.Steps toSteps() {
     CounterRun all = run();
     return new Bucket.Steps(
-        area, longestGap, fall, new Bucket.Counter(all.resumed(), all.increase(), all.previous()));
+        area,
+        longestGap,
+        run.hasSkipped() ? Double.NaN : fall,
+        new Bucket.Counter(all.second(), all.from(), all.increase(), all.to(), all.previous()));
   }
 }

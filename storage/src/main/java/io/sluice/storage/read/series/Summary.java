@@ -263,7 +263,9 @@ final class Summary {
           case LEAST -> extreme(least);
           case GREATEST -> extreme(greatest);
           case RUN_FIRST -> converted(steps.run().first());
-          case RUN_RESUMED -> converted(steps.run().resumed());
+          case RUN_SECOND -> converted(steps.run().second());
+          case RUN_FROM -> converted(steps.run().from());
+          case RUN_TO -> converted(steps.run().to());
           case RUN_PREVIOUS -> converted(steps.run().previous());
           case RUN_LAST -> converted(steps.run().last());
           default -> ordered(steps.get(statistic));

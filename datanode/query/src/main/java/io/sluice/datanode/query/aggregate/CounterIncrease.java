@@ -143,8 +143,11 @@ final class CounterIncrease implements Accumulator {
       series.counter = new RangeCounter(series.readings, window.first());
     }
     if (!own.isEmpty()) {
-      series.counter.restartAfter(earlier);
-      increase += series.counter.stepThrough(own.build());
+      series.counter.restart();
+      if (earlier.isPresent()) {
+        series.counter.stepThrough(earlier.get(), window.first() - 1);
+      }
+      increase += series.counter.stepThrough(own.build(), window.last());
       hasResult = true;
       own = new CounterRun.Builder(series.readings.rule());
     }
@@ -167,7 +170,8 @@ final class CounterIncrease implements Accumulator {
     }
     var none =
         new CounterReadings(series.readings.rule(), (times, latest, any) -> Optional.empty());
-    return increase + new RangeCounter(none, Long.MIN_VALUE).stepThrough(own.build());
+    return increase
+        + new RangeCounter(none, Long.MIN_VALUE).stepThrough(own.build(), Long.MAX_VALUE);
   }
 
   @Override

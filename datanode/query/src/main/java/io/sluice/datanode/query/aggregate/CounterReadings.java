@@ -31,16 +31,18 @@ public record CounterReadings(CounterRule rule, PointLookup rows) implements Rea
 
   /** Returns the run in a row of the columns of {@code Statistic.RUN}, if it has readings. */
   public static Optional<CounterRun> runOf(Column[] statistics, int row) {
-    Column increases = statistics[2];
-    return increases.isNull(row) || Double.isNaN(increases.getDouble(row))
-        ? Optional.empty()
-        : Optional.of(
-            new CounterRun(
-                valueOf(statistics[0], row),
-                valueOf(statistics[1], row),
-                increases.getDouble(row),
-                valueOf(statistics[3], row),
-                valueOf(statistics[4], row)));
+    if (!isReading(statistics[0], row)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new CounterRun(
+            valueOf(statistics[0], row),
+            valueOf(statistics[1], row),
+            valueOf(statistics[2], row),
+            statistics[3].isNull(row) ? Double.NaN : statistics[3].getDouble(row),
+            valueOf(statistics[4], row),
+            valueOf(statistics[5], row),
+            valueOf(statistics[6], row)));
   }
 
   /** Returns the earliest or the latest reading in a range that has a wanted value. */
@@ -66,38 +68,55 @@ public record CounterReadings(CounterRule rule, PointLookup rows) implements Rea
         other -> !rule.isSame(value, other));
   }
 
-  /** A value affects the steps to the next two different values, and possibly a false start. */
+  /** Returns the first reading after a time that differs from a value. */
+  Optional<Reading> otherAfter(long time, long value) throws StatusException {
+    return time == Long.MAX_VALUE ? Optional.empty() : otherFrom(time + 1, value);
+  }
+
+  /**
+   * A value affects the steps to the next two different values, and after these up to the next one
+   * that is kept. It also decides whether the change before it is false.
+   */
   @Override
   public List<TimeRange> affectedBy(TimeRange changed) throws StatusException {
     List<Reading> affected = new ArrayList<>();
     Optional<Reading> next =
         find(TimeRange.after(changed.last()), /* latest= */ false, any -> true);
-    if (next.isPresent()) {
+    while (next.isPresent()) {
       affected.add(next.get());
-      otherFrom(next.get().time(), next.get().value()).ifPresent(affected::add);
+      int count = affected.size();
+      long value = next.get().value();
+      next = otherAfter(next.get().time(), value);
+      if (count > 1) {
+        long before = affected.get(count - 2).value();
+        next = next.filter(after -> rule.isFalse(before, value, after.value()));
+      }
     }
-    startJudgedFrom(changed.first()).ifPresent(affected::add);
+    changeJudgedFrom(changed.first()).ifPresent(affected::add);
     return affected.stream().map(one -> new TimeRange(one.time(), one.time())).toList();
   }
 
   /**
-   * Returns the step from the initial zero of the series if it precedes a time, and the next change
-   * does not. The order of the lookups avoids a search through the history of an idle counter.
+   * Returns the last change before a time if its step depends on the next value. The order of the
+   * lookups avoids a search through the history of an idle counter.
    */
-  private Optional<Reading> startJudgedFrom(long time) throws StatusException {
-    Optional<Reading> later =
-        find(new TimeRange(time, Long.MAX_VALUE), /* latest= */ false, any -> true);
-    Optional<Reading> first =
-        later.isEmpty() ? later : find(TimeRange.before(time), /* latest= */ false, any -> true);
-    if (first.filter(one -> rule.isZero(one.value())).isEmpty()) {
+  private Optional<Reading> changeJudgedFrom(long time) throws StatusException {
+    Optional<Reading> last = find(TimeRange.before(time), /* latest= */ true, any -> true);
+    if (last.isEmpty()) {
+      return last;
+    }
+    long latest = last.get().value();
+    if (otherFrom(time, latest).isEmpty()
+        && find(new TimeRange(time, Long.MAX_VALUE), /* latest= */ false, any -> true)
+            .isPresent()) {
       return Optional.empty();
     }
-    long latest =
-        find(TimeRange.before(time), /* latest= */ true, any -> true).orElse(first.get()).value();
-    if (!rule.isTotal(latest) || otherFrom(time, latest).isEmpty()) {
-      return Optional.empty();
-    }
-    Optional<Reading> zero = otherBefore(time, latest).filter(one -> rule.isZero(one.value()));
-    return zero.isEmpty() ? zero : otherFrom(zero.get().time(), zero.get().value());
+    Optional<Reading> before =
+        otherBefore(time, latest)
+            .filter(
+                one ->
+                    rule.mayBeFalse(one.value(), latest)
+                        || (rule.isZero(one.value()) && rule.isTotal(latest)));
+    return before.isEmpty() ? before : otherAfter(before.get().time(), before.get().value());
   }
 }

@@ -9,6 +9,8 @@ import io.sluice.storage.read.series.CounterRule;
 import io.sluice.storage.read.series.CounterRun;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.LongFunction;
+import java.util.function.LongPredicate;
 
 /** Computes the steps of a held counter, whose condition may reject values. Not thread-safe. */
 public final class HeldCounter {
@@ -50,43 +52,59 @@ public final class HeldCounter {
   }
 
   /** Takes a value whose step does not count. */
-  void reject(long value) throws StatusException {
+  void reject(long value, long time) throws StatusException {
     if (rejected == Rejected.FOLLOWED) {
-      counter.stepTo(value);
+      counter.stepTo(value, time, RangeCounter.NONE_AHEAD);
     } else if (rejected == Rejected.BYPASSED && !rule.isZero(value)) {
       bypassed = OptionalLong.of(value);
     }
   }
 
-  /** Returns the step to an accepted value. */
-  double stepTo(long value) throws StatusException {
+  /** Returns the step to an accepted value. See {@link RangeCounter#stepTo}. */
+  double stepTo(long value, long time, LongFunction<OptionalLong> ahead) throws StatusException {
     if (rejected != Rejected.BYPASSED) {
-      return counter.stepTo(value);
+      return counter.stepTo(value, time, ahead);
     }
     if (!begun && bypassed.isEmpty()) {
       findBypassed();
     }
     begun = true;
-    double distance = Math.abs(rule.difference(counter.latestBefore(value), value));
-    double step = counter.stepTo(value);
-    if (bypassed.isPresent() && Math.abs(rule.difference(bypassed.getAsLong(), value)) < distance) {
+    long latest = counter.latestBefore(value);
+    long kept = counter.keptBefore(value);
+    if (!rule.isSame(kept, latest)) {
+      // The false value can have followed rejected ones, also before the range.
+      findBypassed(TimeRange.before(time), other -> !rule.isSame(other, latest));
+    }
+    double step = counter.stepTo(value, time, ahead);
+    if (bypassed.isPresent()
+        && !counter.hasSkipped()
+        && Math.abs(rule.difference(bypassed.getAsLong(), value))
+            < Math.abs(rule.difference(kept, value))) {
       step = rule.directStep(bypassed.getAsLong(), value);
     }
     bypassed = OptionalLong.empty();
     return step;
   }
 
+  boolean isSame(long one, long other) {
+    return rule.isSame(one, other);
+  }
+
   private void findBypassed() throws StatusException {
     Optional<Reading> accepted = counter.lastBefore();
     if (accepted.isPresent()) {
       TimeRange since = TimeRange.after(accepted.get().time()).intersect(TimeRange.before(start));
-      all.find(since, /* latest= */ true, value -> !rule.isZero(value))
-          .ifPresent(reading -> bypassed = OptionalLong.of(reading.value()));
+      findBypassed(since, any -> true);
     }
   }
 
+  private void findBypassed(TimeRange times, LongPredicate wanted) throws StatusException {
+    all.find(times, /* latest= */ true, value -> !rule.isZero(value) && wanted.test(value))
+        .ifPresent(reading -> bypassed = OptionalLong.of(reading.value()));
+  }
+
   /** Returns the steps to the readings of a counter that has no condition. */
-  double stepThrough(CounterRun run) throws StatusException {
-    return counter.stepThrough(run);
+  double stepThrough(CounterRun run, long lastTime) throws StatusException {
+    return counter.stepThrough(run, lastTime);
   }
 }

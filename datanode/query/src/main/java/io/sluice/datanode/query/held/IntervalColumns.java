@@ -10,7 +10,9 @@ import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
 import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
@@ -153,11 +155,25 @@ public final class IntervalColumns {
       if (!CounterReadings.isReading(values, row)) {
         missing[row] = true;
       } else if (excluded[row]) {
-        counter.reject(CounterReadings.valueOf(values, row));
+        counter.reject(CounterReadings.valueOf(values, row), block.getTimeByIndex(row));
       } else {
-        steps[row] = counter.stepTo(CounterReadings.valueOf(values, row));
+        int next = row + 1;
+        steps[row] =
+            counter.stepTo(
+                CounterReadings.valueOf(values, row),
+                block.getTimeByIndex(row),
+                value -> otherFrom(next, value));
       }
     }
     return new DoubleColumn(steps.length, Nulls.orNone(missing), steps);
+  }
+
+  /** Returns the first accepted reading from a row on that differs from a value. */
+  private OptionalLong otherFrom(int first, long value) {
+    return IntStream.range(first, excluded.length)
+        .filter(row -> !excluded[row] && CounterReadings.isReading(values, row))
+        .mapToLong(row -> CounterReadings.valueOf(values, row))
+        .filter(other -> !counter.isSame(value, other))
+        .findFirst();
   }
 }

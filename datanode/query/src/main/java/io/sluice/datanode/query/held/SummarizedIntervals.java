@@ -5,6 +5,7 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.TimeSet;
 import io.sluice.datanode.query.aggregate.CounterReadings;
 import io.sluice.datanode.query.aggregate.IntervalColumn;
+import io.sluice.datanode.query.aggregate.RangeCounter;
 import io.sluice.datanode.query.expression.Builders;
 import io.sluice.datanode.query.expression.NanAsNull;
 import io.sluice.datanode.query.expression.Order;
@@ -174,7 +175,8 @@ public final class SummarizedIntervals {
     if (run.isEmpty()) {
       column.appendNull();
     } else {
-      column.writeDouble(counter.stepThrough(run.get()));
+      column.writeDouble(
+          counter.stepThrough(run.get(), summaries.of(Statistic.LAST_MS).getLong(pane)));
     }
   }
 
@@ -213,7 +215,8 @@ public final class SummarizedIntervals {
       case AREA -> column.writeDouble(number() * (double) ticks);
       case INCREASE -> {
         if (Double.isFinite(number())) {
-          column.writeDouble(counter.stepTo(CounterReadings.valueOf(state.column(), state.row())));
+          long value = CounterReadings.valueOf(state.column(), state.row());
+          column.writeDouble(counter.stepTo(value, first, RangeCounter.NONE_AHEAD));
         } else {
           column.appendNull();
         }
