@@ -6,6 +6,8 @@ import io.sluice.common.Patience;
 import io.sluice.it.Sql;
 import io.sluice.it.TestClusters;
 import io.sluice.tools.local.LocalNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -33,7 +35,12 @@ class UnknownTimeIT {
   @BeforeAll
   static void start() throws Exception {
     cloudNode = CLUSTERS.named("cloud").addStandalone();
-    edgeNode = CLUSTERS.named("edge", Map.of("sync_backlog_policy", "drop_oldest")).addStandalone();
+    edgeNode =
+        CLUSTERS
+            .named(
+                "edge",
+                Map.of("sync_backlog_policy", "drop_oldest", "dn_clock_steady_time_in_ms", "0"))
+            .addStandalone();
     edgeNode.begin();
     cloudNode.start();
     edgeNode.awaitReady();
@@ -104,18 +111,20 @@ class UnknownTimeIT {
     edge.run("SET CONFIGURATION 'sync_backlog_bytes_max'='0'");
     runForEachDevice("INSERT INTO root.lost.d%d(time, kw) VALUES (8000, 3)");
     edge.run(
-        "INSERT INTO root.lost.late.d(time, kw, kw@quality) VALUES (3000, 1, 192), (8000, 2, 192)");
+        "INSERT INTO root.lost.late.d(time, kw, kw@quality) VALUES (3000, 1, 192), (8000, 2, 192)",
+        "INSERT INTO root.lost.late.d(time, kw) VALUES (4000, 3), (6000, 4)",
+        "INSERT INTO root.lost.late.d(time, kw, kw@quality) VALUES (5000, 5, 0)");
     edge.run("START PIPE p");
 
     awaitCoverage("root.lost.*", DEVICES, "0.3");
     assertThat(coverage(edge, "root.lost.d0")).containsExactly("0.3");
     assertThat(edge.table("SHOW PIPE p QUARANTINE").rows()).hasSize(1);
 
-    awaitCoverage("root.lost.late.d", 1, "0.2001");
+    awaitCoverage("root.lost.late.d", 1, "0.2003");
     String cloudBackup = CLUSTERS.folder().resolve("cloud-backup").toString();
     cloudNode.maintain("backup", "--to", cloudBackup);
     cloud.table("RESTORE root.lost.late.** FROM BACKUP 1 IN '" + cloudBackup + "' INTO root.copy");
-    assertThat(coverage(cloud, "root.copy.lost.late.d")).containsExactly("0.2001");
+    assertThat(coverage(cloud, "root.copy.lost.late.d")).containsExactly("0.2003");
 
     // The edge has all points of the regions that have dropped nothing.
     for (int device = 0; device < DEVICES; device++) {
@@ -147,5 +156,43 @@ class UnknownTimeIT {
     runForEachDevice("INSERT INTO root.start.s%d(time, @quality) VALUES (200, 500)");
 
     awaitCoverage("root.start.*.pump", DEVICES, "0.3");
+  }
+
+  @Test
+  void anOutageOutlastsTheFileWithItsStart() throws Exception {
+    edge.run(
+        "CREATE DATABASE root.old WITH DATA_REGION_GROUP_NUM=3",
+        "CREATE PIPE p TO cloud FROM (SELECT ** FROM root.old)",
+        "START PIPE p",
+        "FLUSH");
+    List<Path> earlier = edgeNode.tsFiles();
+    edge.run(
+        "INSERT INTO root.old.ended(time, @online) VALUES (1000, false)",
+        "INSERT INTO root.old.open(time, @online) VALUES (1000, false)",
+        "INSERT INTO root.old.past(time, @online) VALUES (1000, false), (2000, true)",
+        "INSERT INTO root.old.bad(time, @quality) VALUES (4000, 0)",
+        "FLUSH root.old");
+    List<Path> starts = edgeNode.tsFiles().stream().filter(one -> !earlier.contains(one)).toList();
+    // The recent point keeps the file of the others.
+    for (String source : List.of("ended", "open", "past", "bad")) {
+      edge.run(
+          "INSERT INTO root.old.%s.d(time, kw) VALUES (3000, 1), (7000, 2), (now(), 3)"
+              .formatted(source),
+          "ALTER TIMESERIES root.old.%s.d.kw SET SAMPLING ON CHANGE".formatted(source));
+    }
+    edge.run("INSERT INTO root.old.ended(time, @online) VALUES (7000, true), (now(), true)");
+    List<String> known = List.of("0.4", "0.3001", "2.0E-4", "0.7");
+    assertThat(coverage(edge, "root.old.*.d")).isEqualTo(known);
+
+    edge.run("SET TTL TO root.old 1d");
+    Patience.await().until(() -> !starts.isEmpty() && starts.stream().noneMatch(Files::exists));
+    edge.run("UNSET TTL FROM root.old");
+
+    assertThat(edge.table("SELECT @online FROM root.old.open").rows()).isEmpty();
+    assertThat(coverage(edge, "root.old.*.d")).isEqualTo(known);
+    String backup = CLUSTERS.folder().resolve("old-backup").toString();
+    edgeNode.maintain("backup", "--to", backup);
+    edge.table("RESTORE root.old.** FROM BACKUP 1 IN '" + backup + "' INTO root.copy");
+    assertThat(coverage(edge, "root.copy.old.*.d")).isEqualTo(known);
   }
 }

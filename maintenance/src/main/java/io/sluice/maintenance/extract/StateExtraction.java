@@ -13,6 +13,7 @@ import io.sluice.storage.point.BoundarySearch;
 import io.sluice.storage.point.GapSchema;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.region.RemovedOutages;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.tsfile.read.DescendingPoints;
 import java.io.IOException;
@@ -24,10 +25,10 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the state of the held series of a backup at the boundaries of a range. Not thread-safe. */
@@ -46,12 +47,15 @@ final class StateExtraction {
   /** The bad points of each {@code @quality}, by its path and their time. */
   private final Map<String, NavigableMap<Long, Point>> badQualities = new HashMap<>();
 
+  /** The ends of values that the removed points of these series cause. */
+  private final Map<SeriesKey, Map<Long, Long>> removedOutages = new HashMap<>();
+
   /**
    * The searches for a {@link BackedUpState}.
    *
    * @param ends see {@link SeriesHorizon#ends}
    * @param lasts after the horizon and the ends
-   * @param unheld finds the last point in each range that may lack points
+   * @param incomplete see {@link BackedUpState#incomplete}
    */
   private record Wanted(
       SeriesInfo series,
@@ -60,11 +64,9 @@ final class StateExtraction {
       BoundarySearch start,
       BoundarySearch end,
       List<BoundarySearch> lasts,
-      Map<TimeRange, BoundarySearch> unheld) {
+      TimeSet incomplete) {
     Stream<BoundarySearch> searches() {
-      return Stream.of(Stream.of(start, end), lasts.stream(), unheld.values().stream())
-          .flatMap(some -> some)
-          .filter(Objects::nonNull);
+      return Stream.concat(Stream.of(start, end), lasts.stream()).filter(Objects::nonNull);
     }
   }
 
@@ -95,21 +97,53 @@ final class StateExtraction {
       sequences.put(counters.get(i).key().path(), searches.get(i).result());
     }
     List<SeriesInfo> shared = series.stream().filter(GapSchema::isShared).toList();
-    addQualities(region, new SelectedPoints(region.image(), shared, shown), shared);
+    pointsOf(region, shared, shown)
+        .forEach(
+            (key, points) -> {
+              points.values().removeIf(point -> !point.isBad());
+              badQualities.put(key.path(), points);
+            });
+    addRemovedOutages(region, series);
+  }
+
+  private void addRemovedOutages(BackedUpRegion region, List<SeriesInfo> series)
+      throws IOException {
+    Map<SeriesKey, RemovedOutages> removed = region.image().removals().outages();
+    List<SeriesInfo> open =
+        series.stream()
+            .filter(GapSchema::isOnline)
+            .filter(one -> removed.containsKey(one.key()) && removed.get(one.key()).open())
+            .toList();
+    Map<SeriesKey, NavigableMap<Long, Point>> remaining =
+        pointsOf(region, open, device -> TimeRange.ALL);
+    removed.forEach(
+        (key, outages) -> {
+          OptionalLong nextOnline =
+              remaining
+                  .getOrDefault(key, Collections.emptyNavigableMap())
+                  .tailMap(outages.until())
+                  .values()
+                  .stream()
+                  .filter(point -> (Boolean) point.value())
+                  .mapToLong(Point::time)
+                  .findFirst();
+          removedOutages.put(key, outages.ends(nextOnline));
+        });
   }
 
   /** Of two points with the same timestamp, that of the file which is read first counts. */
-  private void addQualities(BackedUpRegion region, SelectedPoints points, List<SeriesInfo> shared)
+  private static Map<SeriesKey, NavigableMap<Long, Point>> pointsOf(
+      BackedUpRegion region, List<SeriesInfo> series, Function<String, TimeRange> times)
       throws IOException {
-    Map<String, NavigableMap<Long, Point>> all = new HashMap<>();
-    for (SealedFile file : shared.isEmpty() ? List.<SealedFile>of() : points.files()) {
+    var points = new SelectedPoints(region.image(), series, times);
+    Map<SeriesKey, NavigableMap<Long, Point>> all = new HashMap<>();
+    for (SealedFile file : series.isEmpty() ? List.<SealedFile>of() : points.files()) {
       region.consume(
           file,
           source -> {
             var content = new DescendingPoints(source, key -> points.omitted(file, key));
-            for (SeriesInfo one : shared) {
-              Map<Long, Point> own =
-                  all.computeIfAbsent(one.key().path(), first -> new TreeMap<>());
+            for (SeriesInfo one : series) {
+              Map<Long, Point> own = all.computeIfAbsent(one.key(), first -> new TreeMap<>());
               content.descend(
                   one.key(),
                   TimeRange.ALL,
@@ -121,8 +155,7 @@ final class StateExtraction {
             return null;
           });
     }
-    all.values().forEach(own -> own.values().removeIf(point -> !point.isBad()));
-    badQualities.putAll(all);
+    return all;
   }
 
   /** Returns the states of the restored series of a region, which include their gap series. */
@@ -140,12 +173,21 @@ final class StateExtraction {
       if (sequence != null) {
         states.add(
             new BackedUpState(
-                mapped(one), one.spec().type(), backupTime, null, null, List.of(sequence)));
+                mapped(one),
+                one.spec().type(),
+                backupTime,
+                null,
+                null,
+                List.of(sequence),
+                TimeSet.EMPTY));
       } else if (GapSchema.isOnline(one)) {
         wanted.add(wanted(one, null, backupTime, Map.of()));
       } else if (schema.holdsValues(one)) {
         SeriesKey qualities = schema.qualitiesOf(one.key()).map(SeriesInfo::key).orElse(null);
         SeriesHorizon delivered = senders.of(one.key());
+        for (SeriesInfo source : schema.gapSeriesOf(one.key()).toList()) {
+          delivered = delivered.withEnds(removedOutages.getOrDefault(source.key(), Map.of()));
+        }
         long horizon = Math.min(delivered.last(), horizonOf(schema, one));
         wanted.add(wanted(one, qualities, horizon, delivered.ends()));
       }
@@ -159,7 +201,8 @@ final class StateExtraction {
               one.horizon(),
               ended(one, one.start()),
               ended(one, one.end()),
-              lastsOf(one)));
+              lastsOf(one),
+              one.incomplete()));
     }
     return states;
   }
@@ -185,8 +228,7 @@ final class StateExtraction {
         hasStart ? at.apply(times.first()) : null,
         times.last() == Long.MAX_VALUE ? null : at.apply(times.last() + 1),
         lasts.filter(times::contains).distinct().map(last -> at.apply(last + 1)).toList(),
-        incomplete.ranges().stream()
-            .collect(Collectors.toMap(range -> range, range -> at.apply(range.last() + 1))));
+        incomplete);
   }
 
   private Boundary ended(Wanted wanted, BoundarySearch search) {
@@ -202,16 +244,6 @@ final class StateExtraction {
         lasts.add(state);
       }
     }
-    wanted
-        .unheld()
-        .forEach(
-            (range, search) -> {
-              Boundary newest = result(wanted.series(), search);
-              if (newest.holds() && range.contains(newest.value().time())) {
-                long after = newest.value().time() + 1;
-                lasts.add(new Boundary(after, newest.value(), null, newest.quality(), null, null));
-              }
-            });
     return lasts;
   }
 

@@ -5,6 +5,7 @@ import io.sluice.common.sync.Route;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.value.Quality;
+import io.sluice.storage.point.GapSchema;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.read.PartsView;
@@ -12,6 +13,7 @@ import io.sluice.storage.read.RegionReader;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.read.ScanRequest;
 import io.sluice.storage.region.RegionView;
+import io.sluice.storage.region.RemovedOutages;
 import io.sluice.storage.region.SourceHorizon;
 import io.sluice.storage.region.image.DeviceSchema;
 import io.sluice.storage.region.image.KnownTimes;
@@ -24,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
+import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
 
 /**
@@ -66,7 +69,37 @@ public final class HorizonScan {
   }
 
   public SeriesHorizon of(SeriesKey series) throws StatusException {
-    return delivered(series).with(known.lost(series), known.recoveredAfter(afterIndex, series));
+    SeriesHorizon horizon =
+        delivered(series).with(known.lost(series), known.recoveredAfter(afterIndex, series));
+    RemovedOutages removed = image.removals().outages().get(series);
+    return removed == null
+        ? horizon
+        : horizon.withEnds(
+            removed.ends(
+                removed.open() ? nextOnline(series, removed.until()) : OptionalLong.empty()));
+  }
+
+  private OptionalLong nextOnline(SeriesKey series, long from) throws StatusException {
+    if (image.series(series).filter(GapSchema::isOnline).isEmpty()) {
+      return OptionalLong.of(from);
+    }
+    var request =
+        new ScanRequest(
+            List.of(series),
+            List.of(TSDataType.BOOLEAN),
+            new TimeRange(from, Long.MAX_VALUE),
+            /* descending= */ false,
+            0);
+    try (RowBlocks rows = reader.scan(view, request)) {
+      for (TsBlock block = rows.next(); block != null; block = rows.next()) {
+        for (int row = 0; row < block.getPositionCount(); row++) {
+          if (block.getColumn(0).getBoolean(row)) {
+            return OptionalLong.of(block.getTimeByIndex(row));
+          }
+        }
+      }
+    }
+    return OptionalLong.empty();
   }
 
   private SeriesHorizon delivered(SeriesKey series) throws StatusException {

@@ -13,8 +13,8 @@ import java.util.Map;
  * @param last points after this timestamp may still arrive
  * @param ends no point at or before a key holds after the time of that key, or after its own
  *     timestamp if that is later. If another writer has taken over from a sender, the key is that
- *     sender's last point, and the time is the last of which it knew. For a lost range, they are
- *     the timestamps before its end and before its start.
+ *     sender's last point, and the time is the last of which it knew. For a lost range or a removed
+ *     outage, they are the timestamps before its end and before its start.
  * @param advanced includes the timestamps that have become complete or lost since a position in the
  *     log
  */
@@ -31,6 +31,16 @@ public record SeriesHorizon(long last, Map<Long, Long> ends, TimeRange advanced)
     Map<Long, Long> all = new HashMap<>(ends);
     lost.ranges().forEach(one -> all.merge(before(one.last()), before(one.first()), Math::min));
     return new SeriesHorizon(last, all, advanced.span(recovered));
+  }
+
+  /** Adds further ends, such as those of a series that records the gaps of this one. */
+  public SeriesHorizon withEnds(Map<Long, Long> more) {
+    if (more.isEmpty()) {
+      return this;
+    }
+    Map<Long, Long> all = new HashMap<>(ends);
+    more.forEach((point, end) -> all.merge(point, end, Math::min));
+    return new SeriesHorizon(last, all, advanced);
   }
 
   private static long before(long time) {

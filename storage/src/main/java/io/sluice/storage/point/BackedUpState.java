@@ -1,5 +1,7 @@
 package io.sluice.storage.point;
 
+import io.sluice.common.time.TimeRange;
+import io.sluice.common.time.TimeSet;
 import io.sluice.storage.point.Boundary.Point;
 import java.util.Base64;
 import java.util.List;
@@ -19,6 +21,7 @@ import org.apache.tsfile.utils.Binary;
  * @param end after the last time of the range
  * @param lasts after each time in the range beyond which a value must not hold, because the backup
  *     may lack its next point. For a {@code @sequence}, after all of its points.
+ * @param incomplete the times in the range at which points may be missing, so that none may hold
  */
 public record BackedUpState(
     SeriesKey series,
@@ -26,7 +29,8 @@ public record BackedUpState(
     long horizon,
     Boundary start,
     Boundary end,
-    List<Boundary> lasts) {
+    List<Boundary> lasts,
+    TimeSet incomplete) {
   /** Returns the fields that {@code backup-read} passes to its node. */
   public List<String> fields() {
     return List.of(
@@ -36,7 +40,10 @@ public record BackedUpState(
         Long.toString(horizon),
         text(start),
         text(end),
-        lasts.stream().map(BackedUpState::text).collect(Collectors.joining(";")));
+        lasts.stream().map(BackedUpState::text).collect(Collectors.joining(";")),
+        incomplete.ranges().stream()
+            .map(one -> one.first() + "," + one.last())
+            .collect(Collectors.joining(";")));
   }
 
   /** Returns the ends of the values in {@link #lasts}, for {@link Boundary#endedAt}. */
@@ -57,7 +64,13 @@ public record BackedUpState(
         Stream.of(fields.get(6).split(";", -1))
             .map(BackedUpState::boundary)
             .filter(Objects::nonNull)
-            .toList());
+            .toList(),
+        new TimeSet(
+            Stream.of(fields.get(7).split(";", -1))
+                .filter(range -> !range.isEmpty())
+                .map(range -> range.split(",", -1))
+                .map(ends -> new TimeRange(Long.parseLong(ends[0]), Long.parseLong(ends[1])))
+                .toList()));
   }
 
   private static String text(Boundary boundary) {

@@ -1,14 +1,18 @@
 package io.sluice.storage.region;
 
+import io.sluice.storage.point.SeriesKey;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * What a region remembers of points that it no longer has (ADR 102). A log entry of the same form
- * adds to it. Every part has a fixed limit.
+ * adds to it. Every part has a fixed limit, or at most one element for each series.
  *
  * @param freed by ascending end
  * @param losses oldest first
@@ -17,6 +21,7 @@ import java.util.stream.Stream;
  * @param dropped oldest first
  * @param fetchedFrom the earliest start of a fetch that has left earlier points at the receiver;
  *     Long.MAX_VALUE for none
+ * @param outages by the series that had recorded them
  */
 public record Removals(
     List<FreedRange> freed,
@@ -24,7 +29,8 @@ public record Removals(
     Fingerprints replaced,
     List<PassedRange> passed,
     List<DroppedPipe> dropped,
-    long fetchedFrom) {
+    long fetchedFrom,
+    Map<SeriesKey, RemovedOutages> outages) {
   public static final Removals NONE = of(List.of(), Fingerprints.NONE);
 
   private static final int KEPT_MAX = 256;
@@ -34,6 +40,23 @@ public record Removals(
     losses = List.copyOf(losses);
     passed = List.copyOf(passed);
     dropped = List.copyOf(dropped);
+    outages = Map.copyOf(outages);
+  }
+
+  /** Creates removals without outages. */
+  public Removals(
+      List<FreedRange> freed,
+      List<Loss> losses,
+      Fingerprints replaced,
+      List<PassedRange> passed,
+      List<DroppedPipe> dropped,
+      long fetchedFrom) {
+    this(freed, losses, replaced, passed, dropped, fetchedFrom, Map.of());
+  }
+
+  /** Replaces the outages. */
+  public Removals withOutages(Map<SeriesKey, RemovedOutages> others) {
+    return new Removals(freed, losses, replaced, passed, dropped, fetchedFrom, others);
   }
 
   public static Removals of(List<FreedRange> freed, Fingerprints replaced) {
@@ -80,14 +103,19 @@ public record Removals(
     return losses.stream().filter(loss -> loss.pipe() == Loss.HERE);
   }
 
-  public Removals with(Removals added) {
+  /** Adds to these removals, and forgets the outages of series that no longer exist. */
+  public Removals with(Removals added, Predicate<SeriesKey> exists) {
+    Map<SeriesKey, RemovedOutages> both = new HashMap<>(outages);
+    added.outages.forEach((series, some) -> both.merge(series, some, RemovedOutages::with));
+    both.keySet().removeIf(exists.negate());
     return new Removals(
         thinned(Stream.concat(freed.stream(), added.freed.stream())),
         latest(Stream.concat(losses.stream(), added.losses.stream().filter(loss -> !has(loss)))),
         replaced.with(added.replaced),
         added.passed.isEmpty() ? passed : added.passed,
         latest(Stream.concat(dropped.stream(), added.dropped.stream())),
-        Math.min(fetchedFrom, added.fetchedFrom));
+        Math.min(fetchedFrom, added.fetchedFrom),
+        both);
   }
 
   private static <T> List<T> latest(Stream<T> records) {

@@ -3,6 +3,7 @@ package io.sluice.datanode.range;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.time.TimeSet;
 import io.sluice.common.time.WallClock;
 import io.sluice.common.value.Quality;
 import io.sluice.common.value.QualityMarks;
@@ -24,12 +25,15 @@ import io.sluice.storage.point.SeriesKey;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -44,6 +48,9 @@ public final class RangeRestore implements RestoredStates {
   private final List<Side> starts = new ArrayList<>();
   private final List<Mark> marks = new ArrayList<>();
   private final Map<Found, Point> lastSequences = new HashMap<>();
+
+  /** The times at which the backup may lack points of a series. */
+  private final Map<Found, TimeSet> incomplete = new LinkedHashMap<>();
 
   /** The state of a series in the backup. */
   private record Side(Found series, Boundary backup) {}
@@ -87,6 +94,9 @@ public final class RangeRestore implements RestoredStates {
         continue;
       }
       findMarks(stored, one, state);
+      if (!state.incomplete().isEmpty()) {
+        incomplete.put(one, state.incomplete());
+      }
       add(starts, one, state.start());
       add(ends, one, times.last() < now ? state.end() : null);
       state.lasts().forEach(last -> add(horizons, one, last));
@@ -130,12 +140,73 @@ public final class RangeRestore implements RestoredStates {
 
   @Override
   public void read(BoundarySearch.Points<IOException> file, TimeRange fileTimes)
-      throws IOException {
+      throws IOException, StatusException {
     for (Mark mark : marks) {
       if (mark.search().wanted().overlaps(fileTimes)) {
         mark.search().read(file);
       }
     }
+    List<Found> affected =
+        incomplete.keySet().stream()
+            .filter(one -> !incomplete.get(one).intersect(fileTimes).isEmpty())
+            .toList();
+    for (List<Found> part : BoundaryPoints.parts(affected)) {
+      var stored = new StoredBoundaries(regions, part);
+      for (Found one : part) {
+        endAddedPoints(stored, one, file);
+      }
+    }
+  }
+
+  /**
+   * Marks the points of a file after which the backup may lack others. A point that the series has
+   * already keeps its meaning. The marks come first, so that a repeated restore misses none.
+   */
+  private void endAddedPoints(
+      StoredBoundaries stored, Found series, BoundarySearch.Points<IOException> file)
+      throws IOException, StatusException {
+    NavigableMap<Long, Double> qualities = new TreeMap<>();
+    TimeSet wanted = incomplete.get(series);
+    file.descend(
+        series.key(),
+        wanted.span(),
+        point -> {
+          if (wanted.contains(point.time())) {
+            qualities.put(point.time(), (double) Quality.GOOD);
+          }
+          return true;
+        });
+    if (qualities.isEmpty()) {
+      return;
+    }
+    var span = new TimeRange(qualities.firstKey(), qualities.lastKey());
+    stored.descend(
+        series,
+        span,
+        present -> {
+          qualities.remove(present.time());
+          return true;
+        });
+    Predicate<Point> keepQuality =
+        quality -> {
+          if (quality.value() instanceof Number) {
+            qualities.replace(quality.time(), quality.number());
+          }
+          return true;
+        };
+    file.descend(GapSchema.qualityKey(series.key()), span, keepQuality);
+    for (Found present : stored.qualitiesOf(series).stream().toList()) {
+      stored.descend(present, span, keepQuality);
+    }
+    var points = new BoundaryPoints();
+    for (Map.Entry<Long, Double> quality : qualities.entrySet()) {
+      if (!Quality.isUnknown(quality.getValue())) {
+        int mark = QualityMarks.add(quality.getValue(), QualityMarks.LAST);
+        points.add(
+            stored, series, List.of(new Write(/* isQuality= */ true, quality.getKey(), mark)));
+      }
+    }
+    points.write();
   }
 
   @Override

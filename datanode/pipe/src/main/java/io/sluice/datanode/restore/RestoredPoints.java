@@ -94,14 +94,14 @@ final class RestoredPoints implements AutoCloseable {
           .computeIfAbsent(series.device(), device -> new ArrayList<>())
           .add(series);
     }
+    try (OpenTsFile open = OpenTsFile.open(key.path())) {
+      states.read(new DescendingPoints(open, series -> List.of()), file.times());
+    }
     long before = stored + present;
     for (Share share : shares.values()) {
       add(share, file.times());
     }
     expired += contents.points() - (stored + present - before);
-    try (OpenTsFile open = OpenTsFile.open(key.path())) {
-      states.read(new DescendingPoints(open, series -> List.of()), file.times());
-    }
     files.forget(key.path());
     Files.delete(key.path());
   }

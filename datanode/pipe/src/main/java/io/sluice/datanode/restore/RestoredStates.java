@@ -12,8 +12,9 @@ public interface RestoredStates {
   /** Called when the series exist, and before any of their points is added. */
   void prepare(List<BackedUpState> states) throws StatusException;
 
-  /** Called for each restored file, the latest of a region first. */
-  void read(BoundarySearch.Points<IOException> file, TimeRange fileTimes) throws IOException;
+  /** Called for each restored file before its points are added, the latest of a region first. */
+  void read(BoundarySearch.Points<IOException> file, TimeRange fileTimes)
+      throws IOException, StatusException;
 
   /** Called when all points have been added. */
   void finish() throws StatusException;

@@ -71,6 +71,7 @@ final class EntryBodyReader {
   static final int SETTLE_SOURCE = 101;
   static final int REPORT_HORIZON = 102;
   static final int RECOVER_TIMES = 110;
+  static final int RECORD_REMOVALS_WITH_OUTAGES = 111;
   static final int SET_SAMPLING = 105;
   static final int LOAD_PROPERTIES_WITH_SAMPLING = 106;
   static final int RESEND_SAMPLING = 107;
@@ -175,6 +176,8 @@ final class EntryBodyReader {
         return new LogEntry.ChangeDeferrals(in.getLong(), DeferralFields.readChange(in));
       case RECORD_REMOVALS:
         return new LogEntry.RecordRemovals(RemovalsFields.read(in));
+      case RECORD_REMOVALS_WITH_OUTAGES:
+        return new LogEntry.RecordRemovals(RemovalsFields.readWithOutages(in));
       case TRACK_SOURCE:
         return new LogEntry.TrackSource(
             SyncBytes.readSource(sync), in.getLong(), EntryFields.readRange(in));

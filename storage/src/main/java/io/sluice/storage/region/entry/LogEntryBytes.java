@@ -256,8 +256,10 @@ public final class LogEntryBytes {
       return EntryBodyReader.REPORT_HORIZON;
     } else if (entry instanceof LogEntry.RecoverTimes) {
       return EntryBodyReader.RECOVER_TIMES;
-    } else if (entry instanceof LogEntry.RecordRemovals) {
-      return EntryBodyReader.RECORD_REMOVALS;
+    } else if (entry instanceof LogEntry.RecordRemovals removals) {
+      return removals.added().outages().isEmpty()
+          ? EntryBodyReader.RECORD_REMOVALS
+          : EntryBodyReader.RECORD_REMOVALS_WITH_OUTAGES;
     } else if (entry instanceof LogEntry.ChangeDeferrals) {
       return EntryBodyReader.CHANGE_DEFERRALS;
     } else if (entry instanceof Compact) {

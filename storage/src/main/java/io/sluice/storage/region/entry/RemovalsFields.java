@@ -1,16 +1,21 @@
 package io.sluice.storage.region.entry;
 
+import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.DroppedPipe;
 import io.sluice.storage.region.Fingerprints;
 import io.sluice.storage.region.FreedRange;
 import io.sluice.storage.region.Loss;
 import io.sluice.storage.region.PassedRange;
 import io.sluice.storage.region.Removals;
+import io.sluice.storage.region.RemovedOutages;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
@@ -52,6 +57,25 @@ public final class RemovalsFields {
       out.writeLong(pipe.firstTime());
     }
     out.writeLong(removals.fetchedFrom());
+    if (!removals.outages().isEmpty()) {
+      Map<SeriesKey, RemovedOutages> sorted = new TreeMap<>(removals.outages());
+      EntryFields.writeKeys(out, sorted.keySet());
+      for (RemovedOutages outages : sorted.values()) {
+        out.writeLong(outages.first());
+        out.writeLong(outages.until());
+        out.writeBoolean(outages.open());
+      }
+    }
+  }
+
+  /** Reads removals that have outages, which are of another kind of entry or record. */
+  public static Removals readWithOutages(ByteBuffer in) {
+    Removals removals = read(in);
+    Map<SeriesKey, RemovedOutages> outages = new HashMap<>();
+    for (SeriesKey series : EntryFields.readKeys(in)) {
+      outages.put(series, new RemovedOutages(in.getLong(), in.getLong(), EntryFields.readFlag(in)));
+    }
+    return removals.withOutages(outages);
   }
 
   /** Throws what {@link EntryFields} does on damage. */

@@ -240,7 +240,7 @@ public record RegionImage(
     } else if (change instanceof Change.RemovalsRecorded recorded) {
       return with(
           copy -> {
-            copy.removals = removals.with(recorded.added());
+            copy.removals = removals.with(recorded.added(), key -> series(key).isPresent());
             copy.horizons =
                 horizons.afterLossOf(recorded.added().ownLosses().map(Loss::times).toList());
           });

@@ -80,6 +80,7 @@ final class ManifestRecords {
   private static final int SETTLED_PROGRESS_SET = 101;
   private static final int HORIZON_SET = 102;
   private static final int TIMES_RECOVERED = 110;
+  private static final int REMOVALS_WITH_OUTAGES = 111;
   private static final int SAMPLING_SET = 105;
 
   private ManifestRecords() {}
@@ -207,7 +208,8 @@ final class ManifestRecords {
       out.writeByte(UNSENT_DROPPED);
       UnsentDropFields.write(out, unsent.drop());
     } else if (change instanceof Change.RemovalsRecorded removals) {
-      out.writeByte(REMOVALS_RECORDED);
+      out.writeByte(
+          removals.added().outages().isEmpty() ? REMOVALS_RECORDED : REMOVALS_WITH_OUTAGES);
       RemovalsFields.write(out, removals.added());
     } else if (change instanceof Change.FileAdded added) {
       writeAdded(out, added.file());
@@ -336,6 +338,8 @@ final class ManifestRecords {
         return new Change.DatabaseDropped(in.getLong());
       case REMOVALS_RECORDED:
         return new Change.RemovalsRecorded(RemovalsFields.read(in));
+      case REMOVALS_WITH_OUTAGES:
+        return new Change.RemovalsRecorded(RemovalsFields.readWithOutages(in));
       case UNSENT_DROPPED:
         return new Change.UnsentDropped(UnsentDropFields.read(in));
       case FILE_ADDED:

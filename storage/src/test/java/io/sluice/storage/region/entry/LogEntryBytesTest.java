@@ -43,6 +43,7 @@ import io.sluice.storage.region.FreedRange;
 import io.sluice.storage.region.Loss;
 import io.sluice.storage.region.PassedRange;
 import io.sluice.storage.region.Removals;
+import io.sluice.storage.region.RemovedOutages;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SelectionStep;
 import io.sluice.storage.region.SourceHorizon;
@@ -451,6 +452,19 @@ class LogEntryBytesTest {
                 + "0000000000000007"
                 + "04"
                 + "00000000");
+    assertThat(LogEntryBytes.decode(ByteBuffer.wrap(bytes))).isEqualTo(entry);
+  }
+
+  @Test
+  void removedOutagesFollowTheOtherRemovals() throws Exception {
+    LogEntry entry =
+        new LogEntry.RecordRemovals(
+            Removals.NONE.withOutages(
+                Map.of(new SeriesKey("d", "@"), new RemovedOutages(1, 2, true))));
+    byte[] bytes = LogEntryBytes.encode(entry);
+    assertThat(HexFormat.of().formatHex(bytes))
+        .startsWith("5345016f")
+        .endsWith("7fffffffffffffff0000000100000001640000000140%016x%016x01".formatted(1, 2));
     assertThat(LogEntryBytes.decode(ByteBuffer.wrap(bytes))).isEqualTo(entry);
   }
 

@@ -25,6 +25,7 @@ import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.Recovery;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.Removals;
+import io.sluice.storage.region.RemovedOutages;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.SelectionStep;
@@ -121,6 +122,8 @@ class ManifestRecordsTest {
         new Change.TimesReached(1),
         new Change.DatabaseDropped(1),
         new Change.UnsentDropped(new UnsentDrop(List.of(1L), 2, 3, 4, 5, 6, TIMES)),
+        new Change.RemovalsRecorded(
+            Removals.NONE.withOutages(Map.of(KEY, new RemovedOutages(1, 2, true)))),
         new Change.RemovalsRecorded(Removals.of(new Loss(Loss.Cause.RESET, 1, 2, 3, TIMES, 4))),
         new Change.OrdersSet(
             new FileOrders(3, List.of(new FileOrders.Order(2, new LogEntry.RemoveDeleted(1))))),

@@ -139,7 +139,11 @@ public final class GapSeries {
   /** Reads only how far the senders have come, for {@link #endsOf}. */
   synchronized void readDelivered() throws StatusException {
     if (delivered == null) {
-      delivered = SenderHorizons.of(regions, all, Map.of());
+      Stream<SelectedSeries.Found> sources =
+          byPath.values().stream()
+              .filter(one -> GapSchema.isOnline(one.series()) || GapSchema.isShared(one.series()));
+      delivered =
+          SenderHorizons.of(regions, Stream.concat(all.stream(), sources).toList(), Map.of());
     }
   }
 
@@ -150,8 +154,11 @@ public final class GapSeries {
         series.sequence().map(one -> collected.get(one.key())).orElse(Long.MAX_VALUE));
   }
 
-  /** See {@link SeriesHorizon#ends}. */
+  /** See {@link SeriesHorizon#ends}. Where an outage may be missing, no value holds either. */
   Map<Long, Long> endsOf(Of series) {
-    return delivered.get(series.series().key()).ends();
+    return Stream.concat(series.shared().stream(), series.online().stream())
+        .map(source -> delivered.get(source.key()))
+        .reduce(delivered.get(series.series().key()), (own, source) -> own.withEnds(source.ends()))
+        .ends();
   }
 }

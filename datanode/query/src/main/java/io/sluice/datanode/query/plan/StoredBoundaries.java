@@ -139,7 +139,8 @@ public final class StoredBoundaries {
     return found;
   }
 
-  private void descend(Found series, TimeRange times, Predicate<Point> consumer)
+  /** Offers the points of a range, the latest first, while the consumer returns true. */
+  public void descend(Found series, TimeRange times, Predicate<Point> consumer)
       throws StatusException {
     var plan = new ScanPlan(regions);
     plan.place(series);

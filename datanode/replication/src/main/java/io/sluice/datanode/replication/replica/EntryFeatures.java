@@ -93,6 +93,10 @@ public final class EntryFeatures {
     if (entry instanceof LogEntry.LoadProperties load && !load.samplings().isEmpty()) {
       return Optional.of(Feature.SAMPLING);
     }
+    if (entry instanceof LogEntry.RecordRemovals removals
+        && !removals.added().outages().isEmpty()) {
+      return Optional.of(Feature.SOURCE_HORIZONS);
+    }
     if (entry instanceof LogEntry.LoadDeletion load && load.late()) {
       return Optional.of(Feature.DELIVERY_RECORDS);
     }

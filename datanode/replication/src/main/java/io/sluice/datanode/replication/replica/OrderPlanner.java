@@ -134,11 +134,15 @@ final class OrderPlanner {
     surveyed = new Surveyed(order.get(), store.image().lastDeletion());
     Optional<LogEntry> removals =
         RemovalSurvey.before(order.get(), store, pipes, this::isUnreadable);
+    Optional<LogEntry> outages =
+        order
+            .filter(any -> tools.features().get().supports(Feature.SOURCE_HORIZONS))
+            .flatMap(one -> RemovalSurvey.outagesOf(one, store));
     // A pipe may have been created, altered or settled further while the survey was reading.
     return !removesUnsettledCopies(store, order.get())
             && selectionsOf(pipes).equals(selectionsOf(floors().pipesOf(id)))
             && !mergesBorder(order.get())
-        ? Stream.concat(removals.stream(), order.stream()).toList()
+        ? Stream.of(removals, outages, order).<LogEntry>flatMap(Optional::stream).toList()
         : List.of();
   }
 
