@@ -665,7 +665,7 @@ class MqttListenerTest extends MqttFixture {
 
     assertThat(rows("SHOW SAMPLING root.p.*"))
         .containsExactly(
-            "root.p.polled sampled 1s automatic true",
+            "root.p.polled unclear 1s automatic true",
             "root.p.rests unclear 1s automatic true",
             "root.p.running on change - automatic true",
             "root.p.setpoint on change - automatic false");

@@ -113,6 +113,27 @@ class PausesTest extends OutageFixture {
     assertThat(rows("SHOW SAMPLING root.p.d.*")).allMatch(row -> row.contains(" sampled "));
   }
 
+  /** One of x and y changes in each message, until the machine rests for a minute. */
+  @ParameterizedTest
+  @ValueSource(strings = {"{'rpm':%d,'x':%d,'y':%d}", "{'rpm':%d,'motor':{'x':%d,'y':%d}}"})
+  void onlyAMessageWithoutAnyChangeShowsThatItsValuesAreSampled(String message) throws Exception {
+    Peer peer = source(true);
+    for (int second = 0; second < 300; second += second == 120 ? 60 : 1) {
+      at(second);
+      peer.publish("p/d", message.formatted(second == 120 ? 0 : 100, second / 2, (second + 1) / 2));
+    }
+    at(300);
+
+    assertThat(windows("avg(rpm)")).containsExactly("100.0", "-", "100.0");
+    assertThat(rows("SHOW SAMPLING root.p.d.**"))
+        .hasSize(3)
+        .allMatch(row -> row.contains(" unclear "));
+
+    peer.publish("p/d", message.formatted(100, 149, 150));
+    at(301);
+    assertThat(rows("SHOW SAMPLING root.p.d.**")).allMatch(row -> row.contains(" sampled "));
+  }
+
   @ParameterizedTest
   @CsvSource({"true, 1", "true, 0", "false, 0"})
   void aDeviceHasFailedIfItsPeriodicValueStops(boolean viaBroker, int step) throws Exception {

@@ -1,13 +1,15 @@
 package io.sluice.datanode.mqtt.outage;
 
 import io.sluice.common.status.StatusException;
-import io.sluice.datanode.query.held.IntervalSample;
 import io.sluice.storage.point.SeriesKey;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Reports the series that repeat a value, which shows that an unclear one is sampled (ADR 137). */
+/** Reports the series of messages without a change, which show that they are sampled (ADR 137). */
 final class Repetitions implements Outages.Task {
   /** A statement can reopen the decision for a series that is clear. */
   private static final long CLEAR_FOR_MS = 600_000;
@@ -17,8 +19,12 @@ final class Repetitions implements Outages.Task {
   /** The ticks between the latest two equal values of each series. */
   private Map<SeriesKey, Long> unreported = new HashMap<>();
 
-  private final Map<SeriesKey, Long> inMessage = new HashMap<>();
-  private boolean mayBeCaused;
+  private final List<Repetition> inMessage = new ArrayList<>();
+
+  /** The timestamps at which a value of the current message has changed. */
+  private final Set<Long> changeTimes = new HashSet<>();
+
+  private record Repetition(SeriesKey series, long time, long interval) {}
 
   Repetitions(Outages all) {
     this.all = all;
@@ -26,22 +32,20 @@ final class Repetitions implements Outages.Task {
 
   /** Notes a value of the current message, before its track takes it. */
   void add(Track track, long time, boolean repeats, long nowMs) {
-    long interval = track.time == Long.MIN_VALUE ? 0 : time - track.time;
-    track.hasRepeated |= repeats && IntervalSample.isUsual(interval, track.interval);
-    track.interval = interval;
-    mayBeCaused |= !track.hasRepeated;
-    if (repeats && nowMs >= track.clearUntilMs) {
-      inMessage.put(track.name, interval);
+    if (!repeats) {
+      changeTimes.add(time);
+    } else if (nowMs >= track.clearUntilMs) {
+      inMessage.add(new Repetition(track.name, time, time - track.time));
     }
   }
 
-  /** A value that has never repeated may have caused the message, which then proves nothing. */
+  /** A change may have caused the other values with its timestamp, which then prove nothing. */
   void endMessage() {
-    if (!mayBeCaused) {
-      unreported.putAll(inMessage);
-    }
+    inMessage.stream()
+        .filter(one -> !changeTimes.contains(one.time()))
+        .forEach(one -> unreported.put(one.series(), one.interval()));
     inMessage.clear();
-    mayBeCaused = false;
+    changeTimes.clear();
   }
 
   /** A failed report is not repeated, because a sampled series repeats further values. */

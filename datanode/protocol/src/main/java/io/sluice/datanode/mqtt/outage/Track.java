@@ -22,12 +22,6 @@ final class Track {
 
   long valueHash;
 
-  /** The ticks between that value and the previous one, or 0. */
-  long interval;
-
-  /** Whether this process has seen it repeat a value without a pause. */
-  boolean hasRepeated;
-
   /** Until this time, its repetitions say nothing new about its sampling. */
   long clearUntilMs = Long.MIN_VALUE;
 

@@ -22,13 +22,13 @@ public final class IntervalSample {
 
   private static final MathContext TWO_DIGITS = new MathContext(2);
 
-  private final List<Long> times = new ArrayList<>();
   private final List<Long> intervals = new ArrayList<>();
 
   /** The intervals after which the value has been the same. */
   private final List<Long> repeated = new ArrayList<>();
 
   private final boolean discrete;
+  private long previousTime;
   private Object previousValue;
 
   /**
@@ -43,22 +43,18 @@ public final class IntervalSample {
   /** Adds the next point in ascending or in descending order. */
   public void add(long time, Object value) {
     if (previousValue != null) {
-      long interval = Math.abs(time - times.get(times.size() - 1));
+      long interval = Math.abs(time - previousTime);
       intervals.add(interval);
       if (value.equals(previousValue)) {
         repeated.add(interval);
       }
     }
-    times.add(time);
+    previousTime = time;
     previousValue = value;
   }
 
-  public List<Long> times() {
-    return times;
-  }
-
   public boolean isLargeEnough() {
-    return times.size() >= POINTS_MIN;
+    return intervals.size() + 1 >= POINTS_MIN;
   }
 
   /**
@@ -66,7 +62,7 @@ public final class IntervalSample {
    * #isLargeEnough enough}. If their rates differ, the longer interval applies.
    *
    * <p>Only an MQTT series can turn out to be sent on change. It is if it is irregular. If it is
-   * regular, it stays unclear until it repeats a value, which such a source would not do.
+   * regular, it is unclear, because its points do not show what has caused their messages.
    */
   public static Sampling decide(
       IntervalSample first, IntervalSample last, Sampling.SetBy setBy, TimePrecision precision) {
@@ -79,7 +75,7 @@ public final class IntervalSample {
     return Sampling.sampled(
             regular ? Duration.between(Instant.EPOCH, precision.instant(ticks)) : Duration.ZERO,
             setBy)
-        .withUnclear(published && !first.repeats() && !last.repeats());
+        .withUnclear(published);
   }
 
   /** Returns whether an interval is close enough to the usual one. */

@@ -19,14 +19,11 @@ import io.sluice.storage.read.RowBlocks;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.tsfile.read.common.block.TsBlock;
@@ -124,7 +121,6 @@ public record SamplingDecider(ClusterRegions regions) {
     for (SelectedSeries.Found one : Reservation.scoped(() -> withEnoughPoints(unexplained))) {
       Reservation.scoped(() -> fromPoints(one)).ifPresent(found -> decided.put(one.key(), found));
     }
-    markCompanions(decided);
     store(
         decided.entrySet().stream()
             .map(one -> SamplingUpdate.of(one.getKey(), one.getValue()))
@@ -133,56 +129,6 @@ public record SamplingDecider(ClusterRegions regions) {
         .map(SelectedSeries.Found::series)
         .map(one -> one.with(decided.getOrDefault(one.key(), one.storedSampling())))
         .toList();
-  }
-
-  /** A value repeats in messages that another one causes, so it is as unclear as that one. */
-  private void markCompanions(Map<SeriesKey, Sampling> decided) throws StatusException {
-    List<PathPattern> devices =
-        decided.entrySet().stream()
-            .filter(one -> hasRepeated(one.getValue()))
-            .map(one -> one.getKey().device())
-            .distinct()
-            .map(device -> PathPattern.parse(device).child("*"))
-            .toList();
-    if (devices.isEmpty()) {
-      return;
-    }
-    for (List<SelectedSeries.Found> device :
-        SelectedSeries.matching(regions, devices).stream()
-            .collect(Collectors.groupingBy(one -> one.key().device()))
-            .values()) {
-      Set<Long> causedTimes = new HashSet<>();
-      for (SelectedSeries.Found one : device) {
-        if (isUnclear(one, decided.getOrDefault(one.key(), one.series().sampling()))) {
-          causedTimes.addAll(latestTimes(one));
-        }
-      }
-      for (SelectedSeries.Found one :
-          causedTimes.isEmpty() ? List.<SelectedSeries.Found>of() : device) {
-        Sampling sampling = decided.getOrDefault(one.key(), Sampling.UNDECIDED);
-        if (hasRepeated(sampling)) {
-          List<Long> times = latestTimes(one);
-          long caused = times.stream().filter(causedTimes::contains).count();
-          decided.put(one.key(), sampling.withUnclear(2 * caused > times.size()));
-        }
-      }
-    }
-  }
-
-  private static boolean hasRepeated(Sampling sampling) {
-    return sampling.setBy() == Sampling.SetBy.MQTT
-        && sampling.intervalNs() > 0
-        && !sampling.unclear();
-  }
-
-  private boolean isUnclear(SelectedSeries.Found series, Sampling known) throws StatusException {
-    return known.equals(Sampling.undecided(Sampling.SetBy.MQTT))
-        ? Reservation.scoped(() -> fromPoints(series)).filter(Sampling::unclear).isPresent()
-        : known.unclear();
-  }
-
-  private List<Long> latestTimes(SelectedSeries.Found series) throws StatusException {
-    return Reservation.scoped(() -> sample(series, /* backwards= */ true)).times();
   }
 
   /** Only sources that send changes record their gaps in this way. */
