@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.common.metrics.Readiness;
 import io.sluice.common.node.NodeProblems;
+import io.sluice.common.rpc.Catalog;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.WallClock;
@@ -53,7 +54,12 @@ class OpenApiTest {
         new MetricHistory(1, MonotonicClock.SYSTEM, WallClock.SYSTEM),
         new UserAccess(() -> false),
         new NodeStatus(
-            1, new SimpleMeterRegistry(), new NodeProblems(), Optional::empty, WallClock.SYSTEM),
+            1,
+            Catalog::new,
+            new SimpleMeterRegistry(),
+            new NodeProblems(),
+            Optional::empty,
+            WallClock.SYSTEM),
         new Readiness());
   }
 
