@@ -169,7 +169,7 @@ class UnknownTimeIT {
     edge.run(
         "INSERT INTO root.old.ended(time, @online) VALUES (1000, false)",
         "INSERT INTO root.old.open(time, @online) VALUES (1000, false)",
-        "INSERT INTO root.old.past(time, @online) VALUES (1000, false), (2000, true)",
+        "INSERT INTO root.old.past(time, @online) VALUES (1000, false), (2000, true), (9000, true)",
         "INSERT INTO root.old.bad(time, @quality) VALUES (4000, 0)",
         "FLUSH root.old");
     List<Path> starts = edgeNode.tsFiles().stream().filter(one -> !earlier.contains(one)).toList();
@@ -194,5 +194,44 @@ class UnknownTimeIT {
     edgeNode.maintain("backup", "--to", backup);
     edge.table("RESTORE root.old.** FROM BACKUP 1 IN '" + backup + "' INTO root.copy");
     assertThat(coverage(edge, "root.copy.old.*.d")).isEqualTo(known);
+  }
+
+  @Test
+  void aRemovedOutageAffectsNeitherRestoredPointsNorANewSeries() throws Exception {
+    edge.run(
+        "CREATE DATABASE root.brief",
+        "CREATE PIPE p TO cloud FROM (SELECT ** FROM root.none)",
+        "FLUSH");
+    List<Path> earlier = edgeNode.tsFiles();
+    for (String source : List.of("restored", "replaced")) {
+      edge.run(
+          "INSERT INTO root.brief.%s(time, @online) VALUES %s"
+              .formatted(
+                  source,
+                  IntStream.range(0, 100)
+                      .mapToObj(
+                          i -> "(%d, false), (%d, true)".formatted(100 * i + 50, 100 * i + 60))
+                      .collect(Collectors.joining(", "))));
+    }
+    edge.run(
+        "INSERT INTO root.brief.restored.d(time, kw) VALUES (0, 1)",
+        "ALTER TIMESERIES root.brief.restored.d.kw SET SAMPLING ON CHANGE",
+        "FLUSH root.brief");
+    assertThat(coverage(edge, "root.brief.*.d")).containsExactly("0.9");
+    List<Path> starts = edgeNode.tsFiles().stream().filter(one -> !earlier.contains(one)).toList();
+    String backup = CLUSTERS.folder().resolve("brief-backup").toString();
+    edgeNode.maintain("backup", "--to", backup);
+    edge.run("SET TTL TO root.brief 1d");
+    Patience.await().until(() -> !starts.isEmpty() && starts.stream().noneMatch(Files::exists));
+
+    edge.run(
+        "UNSET TTL FROM root.brief",
+        "DELETE TIMESERIES root.brief.replaced.@online",
+        "INSERT INTO root.brief.replaced(time, @online) VALUES (0, true)",
+        "INSERT INTO root.brief.replaced.d(time, kw) VALUES (0, 1)",
+        "ALTER TIMESERIES root.brief.replaced.d.kw SET SAMPLING ON CHANGE");
+    edge.table("RESTORE root.brief.restored.** FROM BACKUP 1 IN '" + backup + "'");
+
+    assertThat(coverage(edge, "root.brief.*.d")).containsExactly("1.0", "0.9");
   }
 }

@@ -5,6 +5,7 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.TimeSet;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.FreedRange;
+import io.sluice.storage.region.Removals;
 import io.sluice.storage.region.SourceHorizon;
 import io.sluice.storage.region.image.KnownTimes;
 import io.sluice.storage.region.image.RegionImage;
@@ -16,12 +17,14 @@ final class CompleteTimes {
   private final TimePrecision precision;
   private final long backupMs;
   private final TimeSet freed;
+  private final Removals removals;
 
   CompleteTimes(RegionImage image, TimePrecision precision, long backupMs) {
     this.known = new KnownTimes(image, precision);
     this.precision = precision;
     this.backupMs = backupMs;
-    this.freed = new TimeSet(image.removals().freed().stream().map(FreedRange::times).toList());
+    this.removals = image.removals();
+    this.freed = new TimeSet(removals.freed().stream().map(FreedRange::times).toList());
   }
 
   /** Returns those of a series within a range. */
@@ -36,6 +39,7 @@ final class CompleteTimes {
     long last = precision.fromMs(Math.min(deliveredMs, backupMs));
     return TimeSet.of(times.intersect(new TimeRange(Long.MIN_VALUE, last)))
         .minus(freed)
+        .minus(removals.outagesOf(series).times())
         .minus(known.lost(series));
   }
 }

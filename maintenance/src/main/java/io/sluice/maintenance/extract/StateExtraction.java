@@ -112,7 +112,7 @@ final class StateExtraction {
     List<SeriesInfo> open =
         series.stream()
             .filter(GapSchema::isOnline)
-            .filter(one -> removed.containsKey(one.key()) && removed.get(one.key()).open())
+            .filter(one -> region.image().removals().outagesOf(one.key()).openSince().isPresent())
             .toList();
     Map<SeriesKey, NavigableMap<Long, Point>> remaining =
         pointsOf(region, open, device -> TimeRange.ALL);
@@ -121,7 +121,7 @@ final class StateExtraction {
           OptionalLong nextOnline =
               remaining
                   .getOrDefault(key, Collections.emptyNavigableMap())
-                  .tailMap(outages.until())
+                  .tailMap(outages.openSince().orElse(Long.MAX_VALUE))
                   .values()
                   .stream()
                   .filter(point -> (Boolean) point.value())

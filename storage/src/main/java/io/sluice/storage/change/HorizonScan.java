@@ -71,12 +71,12 @@ public final class HorizonScan {
   public SeriesHorizon of(SeriesKey series) throws StatusException {
     SeriesHorizon horizon =
         delivered(series).with(known.lost(series), known.recoveredAfter(afterIndex, series));
-    RemovedOutages removed = image.removals().outages().get(series);
-    return removed == null
+    RemovedOutages removed = image.removals().outagesOf(series);
+    OptionalLong since = removed.openSince();
+    return removed.times().isEmpty()
         ? horizon
         : horizon.withEnds(
-            removed.ends(
-                removed.open() ? nextOnline(series, removed.until()) : OptionalLong.empty()));
+            removed.ends(since.isPresent() ? nextOnline(series, since.getAsLong()) : since));
   }
 
   private OptionalLong nextOnline(SeriesKey series, long from) throws StatusException {

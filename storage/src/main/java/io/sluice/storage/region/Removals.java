@@ -21,7 +21,8 @@ import java.util.stream.Stream;
  * @param dropped oldest first
  * @param fetchedFrom the earliest start of a fetch that has left earlier points at the receiver;
  *     Long.MAX_VALUE for none
- * @param outages by the series that had recorded them
+ * @param outages by the series that had recorded them; those of an entry replace the earlier ones
+ *     of their series
  */
 public record Removals(
     List<FreedRange> freed,
@@ -103,10 +104,27 @@ public record Removals(
     return losses.stream().filter(loss -> loss.pipe() == Loss.HERE);
   }
 
+  /**
+   * Forgets which pipes have delivered the freed ranges. A receiver has no position for a new
+   * sender, which does not mean that it has lost them.
+   */
+  public Removals forNewSender() {
+    List<FreedRange> history =
+        freed.stream()
+            .map(one -> new FreedRange(one.after(), one.last(), one.times(), List.of(), false))
+            .toList();
+    return new Removals(history, losses, replaced, passed, List.of(), fetchedFrom, outages);
+  }
+
+  public RemovedOutages outagesOf(SeriesKey series) {
+    return outages.getOrDefault(series, RemovedOutages.NONE);
+  }
+
   /** Adds to these removals, and forgets the outages of series that no longer exist. */
   public Removals with(Removals added, Predicate<SeriesKey> exists) {
     Map<SeriesKey, RemovedOutages> both = new HashMap<>(outages);
-    added.outages.forEach((series, some) -> both.merge(series, some, RemovedOutages::with));
+    both.putAll(added.outages);
+    both.values().removeIf(RemovedOutages.NONE::equals);
     both.keySet().removeIf(exists.negate());
     return new Removals(
         thinned(Stream.concat(freed.stream(), added.freed.stream())),

@@ -1,38 +1,81 @@
 package io.sluice.storage.region;
 
+import io.sluice.common.time.TimeRange;
+import io.sluice.common.time.TimeSet;
+import io.sluice.storage.point.Boundary.Point;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.OptionalLong;
 
 /**
  * Summarizes the points that a region has removed from an {@code @online}, or from a {@code
  * @quality} without a name, so that no remaining value holds in their outages (ADR 129).
  *
- * @param first the start of the earliest outage; Long.MAX_VALUE if there is none
- * @param until no outage lasts until this time, unless it is open
- * @param open whether an outage lasts from {@code until} to the next remaining point {@code true}
+ * @param times include the outages. If the last range has no end, its outage is <em>open</em>: it
+ *     lasts until the next remaining point {@code true}.
  */
-public record RemovedOutages(long first, long until, boolean open) {
-  public static RemovedOutages ofOnline(long time, boolean online) {
-    return new RemovedOutages(online ? Long.MAX_VALUE : time, time, !online);
+public record RemovedOutages(TimeSet times) {
+  public static final RemovedOutages NONE = new RemovedOutages(TimeSet.EMPTY);
+
+  /** Beyond this number, the closest outages are joined. */
+  private static final int RANGES_MAX = 32;
+
+  /** Returns the start of the open outage, if there is one. */
+  public OptionalLong openSince() {
+    return times.ranges().stream()
+        .filter(one -> one.last() == Long.MAX_VALUE)
+        .mapToLong(TimeRange::first)
+        .findAny();
   }
 
-  public static RemovedOutages ofBadQuality(long time) {
-    return new RemovedOutages(time, Math.min(time, Long.MAX_VALUE - 1) + 1, /* open= */ false);
+  /** Adds further removed points of the series, by their time. */
+  public RemovedOutages with(NavigableMap<Long, Point> points) {
+    List<TimeRange> all = new ArrayList<>(times.ranges());
+    OptionalLong since = openSince();
+    all.removeIf(one -> one.last() == Long.MAX_VALUE);
+    for (Point point : points.values()) {
+      long time = point.time();
+      if (!(point.value() instanceof Boolean online)) {
+        all.add(point.isBad() ? new TimeRange(time, time) : TimeRange.NONE);
+      } else if (!online) {
+        since = OptionalLong.of(Math.min(time, since.orElse(time)));
+      } else if (since.isPresent() && since.getAsLong() < time) {
+        all.add(new TimeRange(since.getAsLong(), time - 1));
+        since = OptionalLong.empty();
+      }
+    }
+    since.ifPresent(time -> all.add(new TimeRange(time, Long.MAX_VALUE)));
+    return new RemovedOutages(new TimeSet(all).coarsened(RANGES_MAX));
   }
 
-  /** Adds points that were written later. */
-  public RemovedOutages with(RemovedOutages added) {
-    RemovedOutages latest = added.until < until ? this : added;
-    return new RemovedOutages(Math.min(first, added.first), latest.until, latest.open);
+  /** Omits the times of which the series has all points again. */
+  public RemovedOutages without(TimeSet restored) {
+    TimeSet open =
+        openSince().stream()
+            .mapToObj(since -> TimeSet.of(new TimeRange(since, Long.MAX_VALUE)))
+            .findAny()
+            .orElse(TimeSet.EMPTY);
+    boolean hasItsStart = openSince().stream().anyMatch(restored::contains);
+    TimeSet rest = times.minus(open).minus(restored);
+    return new RemovedOutages((hasItsStart ? rest : rest.union(open)).coarsened(RANGES_MAX));
   }
 
   /**
    * Returns the outages in the form of {@code SeriesHorizon.ends}.
    *
-   * @param nextOnline the first remaining point {@code true} from {@code until} on
+   * @param nextOnline the first remaining point {@code true} since the open outage
    */
   public Map<Long, Long> ends(OptionalLong nextOnline) {
-    long end = open ? nextOnline.orElse(Long.MAX_VALUE) : until;
-    return first < end ? Map.of(end - 1, Math.max(first, Long.MIN_VALUE + 1) - 1) : Map.of();
+    Map<Long, Long> ends = new HashMap<>();
+    for (TimeRange one : times.ranges()) {
+      long last = one.last() == Long.MAX_VALUE ? nextOnline.orElse(Long.MAX_VALUE) - 1 : one.last();
+      if (one.first() <= last) {
+        ends.put(last, Math.max(one.first(), Long.MIN_VALUE + 1) - 1);
+      }
+    }
+    return ends;
   }
 }

@@ -2,6 +2,7 @@ package io.sluice.storage.repeat;
 
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.value.Quality;
+import io.sluice.storage.point.Boundary.Point;
 import io.sluice.storage.point.GapSchema;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
@@ -24,7 +25,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -81,23 +84,29 @@ public final class RemovalSurvey {
                     !(order instanceof LogEntry.ExpiryOfPoints expiry)
                         || expiry.series().test(one.key()))
             .toList();
-    Map<SeriesKey, RemovedOutages> outages = new HashMap<>();
+    Map<SeriesKey, NavigableMap<Long, Point>> points = new HashMap<>();
     for (SealedFile file : image.files()) {
       if (order.covers(file.end()) && !sources.isEmpty()) {
-        addOutages(RegionStore.viewOf(image), file, sources, times, outages);
+        addPoints(RegionStore.viewOf(image), file, sources, times, points);
       }
     }
+    Map<SeriesKey, RemovedOutages> outages = new HashMap<>();
+    points.forEach(
+        (key, removed) -> outages.put(key, image.removals().outagesOf(key).with(removed)));
+    outages
+        .entrySet()
+        .removeIf(one -> one.getValue().equals(image.removals().outagesOf(one.getKey())));
     return outages.isEmpty()
         ? Optional.empty()
         : Optional.of(new LogEntry.RecordRemovals(Removals.NONE.withOutages(outages)));
   }
 
-  private static void addOutages(
+  private static void addPoints(
       RegionView view,
       SealedFile file,
       List<SeriesInfo> sources,
       TimeRange times,
-      Map<SeriesKey, RemovedOutages> outages) {
+      Map<SeriesKey, NavigableMap<Long, Point>> removed) {
     try (OpenTsFile open = OpenTsFile.open(file.path())) {
       var points =
           new DescendingPoints(
@@ -112,13 +121,7 @@ public final class RemovalSurvey {
             one.key(),
             times,
             point -> {
-              if (point.value() instanceof Boolean online) {
-                outages.merge(
-                    one.key(), RemovedOutages.ofOnline(point.time(), online), RemovedOutages::with);
-              } else if (point.isBad()) {
-                outages.merge(
-                    one.key(), RemovedOutages.ofBadQuality(point.time()), RemovedOutages::with);
-              }
+              removed.computeIfAbsent(one.key(), key -> new TreeMap<>()).put(point.time(), point);
               return true;
             });
       }

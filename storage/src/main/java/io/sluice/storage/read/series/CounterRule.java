@@ -29,6 +29,12 @@ public record CounterRule(boolean floating, double wrapsAt, double tolerance, bo
   /** A first step from zero is false if it is more than this many times the next step. */
   private static final int FALSE_START_FACTOR = 100;
 
+  /** Two readings after a regular reset differ by about a factor of two, or more. */
+  private static final double RESET_RATIO_MIN = 1.75;
+
+  /** A small step is at most the value divided by this number. */
+  private static final int CONTINUATION_DIVISOR = 1_000;
+
   public static CounterRule of(StepRule settings, TSDataType type) {
     return new CounterRule(
         Bucket.isFloating(type),
@@ -47,9 +53,20 @@ public record CounterRule(boolean floating, double wrapsAt, double tolerance, bo
     return mayBeFalse(before, value)
         && isJump(value, after)
         && isAtLevel(before, after)
-        && (isFarBelow(before, value)
-            || DIP_DIVISOR * Math.abs(difference(before, after))
-                <= Math.abs(difference(before, value)));
+        && (isFarBelow(before, value) || returns(before, value, after));
+  }
+
+  /**
+   * A counter that is reset at regular times, such as {@code 120, 240, 120}, also returns to its
+   * level. Only one that continues with a small step has not been reset.
+   */
+  private boolean returns(long before, long value, long after) {
+    double rise = difference(before, after);
+    double ratio =
+        Math.max(number(before), number(value)) / Math.min(number(before), number(value));
+    return ratio >= RESET_RATIO_MIN && ratio < DIP_DIVISOR
+        ? rise > 0 && CONTINUATION_DIVISOR * rise <= number(before)
+        : DIP_DIVISOR * Math.abs(rise) <= Math.abs(difference(before, value));
   }
 
   /** Returns whether it depends on the next different value if a value is false. */

@@ -1,5 +1,7 @@
 package io.sluice.storage.region.entry;
 
+import io.sluice.common.sync.SyncBytes;
+import io.sluice.common.time.TimeSet;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.DroppedPipe;
 import io.sluice.storage.region.Fingerprints;
@@ -61,9 +63,7 @@ public final class RemovalsFields {
       Map<SeriesKey, RemovedOutages> sorted = new TreeMap<>(removals.outages());
       EntryFields.writeKeys(out, sorted.keySet());
       for (RemovedOutages outages : sorted.values()) {
-        out.writeLong(outages.first());
-        out.writeLong(outages.until());
-        out.writeBoolean(outages.open());
+        SyncBytes.write(out, outages.times());
       }
     }
   }
@@ -73,7 +73,8 @@ public final class RemovalsFields {
     Removals removals = read(in);
     Map<SeriesKey, RemovedOutages> outages = new HashMap<>();
     for (SeriesKey series : EntryFields.readKeys(in)) {
-      outages.put(series, new RemovedOutages(in.getLong(), in.getLong(), EntryFields.readFlag(in)));
+      outages.put(
+          series, new RemovedOutages(new TimeSet(readList(in, () -> EntryFields.readRange(in)))));
     }
     return removals.withOutages(outages);
   }

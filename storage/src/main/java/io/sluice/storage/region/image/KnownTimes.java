@@ -9,11 +9,15 @@ import io.sluice.common.time.TimeSet;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.FreedRange;
 import io.sluice.storage.region.Recovery;
+import io.sluice.storage.region.Removals;
+import io.sluice.storage.region.RemovedOutages;
 import io.sluice.storage.region.SourceHorizon;
 import io.sluice.storage.region.entry.LogEntry;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -48,9 +52,17 @@ public final class KnownTimes {
             .distinct()
             .reduce(TimeSet.EMPTY, TimeSet::union)
             .latest(SyncBytes.RANGES_MAX);
-    return times.isEmpty()
-        ? List.of()
-        : List.of(new Change.TimesRecovered(new Recovery(index, recovered.keySet(), times)));
+    List<Change> changes = new ArrayList<>();
+    if (!times.isEmpty()) {
+      changes.add(new Change.TimesRecovered(new Recovery(index, recovered.keySet(), times)));
+    }
+    Map<SeriesKey, RemovedOutages> outages = new HashMap<>(image.removals().outages());
+    outages.keySet().retainAll(Set.copyOf(copy.series()));
+    outages.replaceAll((series, removed) -> removed.without(copy.times()));
+    if (!outages.isEmpty()) {
+      changes.add(new Change.RemovalsRecorded(Removals.NONE.withOutages(outages)));
+    }
+    return changes;
   }
 
   /** Returns the senders that have written to a device and have reported. */

@@ -170,7 +170,8 @@ public record RegionImage(
           .withDevice(rest)
           .withSamplingFitted(removed.device())
           .withReceived(received)
-          .withoutTypeChanges(removed);
+          .withoutTypeChanges(removed)
+          .withoutOutages(removed);
     } else if (change instanceof Change.TypeChanged changed) {
       return with(copy -> copy.typeChanges = typeChanges.with(changed.index(), changed.change()));
     } else if (change instanceof Change.PropertiesSet set) {
@@ -438,6 +439,13 @@ public record RegionImage(
     return all == tags ? this : with(copy -> copy.tags = all);
   }
 
+  private RegionImage withoutOutages(Change.SeriesRemoved removed) {
+    return removed.measurements().stream()
+            .anyMatch(name -> removals.outages().containsKey(new SeriesKey(removed.device(), name)))
+        ? replay(new Change.RemovalsRecorded(Removals.NONE))
+        : this;
+  }
+
   private RegionImage withoutTypeChanges(Change.SeriesRemoved removed) {
     return with(
         copy ->
@@ -502,6 +510,11 @@ public record RegionImage(
   /** This image with other files. */
   public RegionImage withFiles(List<SealedFile> now) {
     return with(copy -> copy.files = now);
+  }
+
+  /** Returns this image for a cluster with another ID. */
+  public RegionImage forNewSender() {
+    return with(copy -> copy.removals = removals.forNewSender());
   }
 
   /** Returns this image with other pending orders. */

@@ -76,7 +76,7 @@ public final class Manifest {
     ManifestReader.Contents contents = ManifestReader.read(file(folder, newest), files);
     ManifestIdentity old = contents.identity();
     var identity = new ManifestIdentity(clusterId, old.regionId(), old.database());
-    new Manifest(folder, identity, newest).roll(contents.image());
+    new Manifest(folder, identity, newest).roll(contents.image().forNewSender());
   }
 
   /** Writes a new region's manifest, durable on return. The folder must exist. */

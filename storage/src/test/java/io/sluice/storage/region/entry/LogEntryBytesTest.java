@@ -460,11 +460,12 @@ class LogEntryBytesTest {
     LogEntry entry =
         new LogEntry.RecordRemovals(
             Removals.NONE.withOutages(
-                Map.of(new SeriesKey("d", "@"), new RemovedOutages(1, 2, true))));
+                Map.of(
+                    new SeriesKey("d", "@"), new RemovedOutages(TimeSet.of(new TimeRange(1, 2))))));
     byte[] bytes = LogEntryBytes.encode(entry);
     assertThat(HexFormat.of().formatHex(bytes))
         .startsWith("5345016f")
-        .endsWith("7fffffffffffffff0000000100000001640000000140%016x%016x01".formatted(1, 2));
+        .endsWith("7fffffffffffffff000000010000000164000000014000000001%016x%016x".formatted(1, 2));
     assertThat(LogEntryBytes.decode(ByteBuffer.wrap(bytes))).isEqualTo(entry);
   }
 

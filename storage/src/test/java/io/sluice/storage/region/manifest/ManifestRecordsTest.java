@@ -123,7 +123,8 @@ class ManifestRecordsTest {
         new Change.DatabaseDropped(1),
         new Change.UnsentDropped(new UnsentDrop(List.of(1L), 2, 3, 4, 5, 6, TIMES)),
         new Change.RemovalsRecorded(
-            Removals.NONE.withOutages(Map.of(KEY, new RemovedOutages(1, 2, true)))),
+            Removals.NONE.withOutages(
+                Map.of(KEY, new RemovedOutages(TimeSet.of(new TimeRange(1, 2)))))),
         new Change.RemovalsRecorded(Removals.of(new Loss(Loss.Cause.RESET, 1, 2, 3, TIMES, 4))),
         new Change.OrdersSet(
             new FileOrders(3, List.of(new FileOrders.Order(2, new LogEntry.RemoveDeleted(1))))),
