@@ -104,8 +104,12 @@ public record CounterModel(double wrapsAt, double tolerance) {
     boolean apart =
         Stream.of(before, after)
             .noneMatch(other -> isWithinATenth(other, value) && isWithinATenth(value, other));
+    BigDecimal rise = after.subtract(before);
+    double ratio = before.max(value).doubleValue() / before.min(value).doubleValue();
     boolean returns =
-        after.subtract(before).abs().movePointRight(1).compareTo(value.subtract(before).abs()) <= 0;
+        ratio >= 1.75 && ratio < 10
+            ? rise.signum() > 0 && rise.movePointRight(3).compareTo(before) <= 0
+            : rise.abs().movePointRight(1).compareTo(value.subtract(before).abs()) <= 0;
     return isTotal(before)
         && apart
         && isWithinATenth(before, after)
