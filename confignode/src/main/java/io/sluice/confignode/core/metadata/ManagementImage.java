@@ -76,6 +76,17 @@ public record ManagementImage(
   }
 
   /**
+   * A version ends the setting of a cluster ID because of that sender's name, which is unknown
+   * here.
+   */
+  private static boolean hasReplaced(SenderScope wider, SenderScope ended) {
+    return wider.includes(
+        ended.isClusterId()
+            ? new SenderScope(wider.senders(), ended.pipe(), ended.knownAtMs())
+            : ended);
+  }
+
+  /**
    * Returns the settings for a narrower scope that a stored one has replaced, unless they were
    * withdrawn since.
    */
@@ -102,13 +113,12 @@ public record ManagementImage(
     List<StoredDirective> replaced = new ArrayList<>();
     for (FormerSetting one : past.former().values()) {
       List<?> place = List.of(one.stored().attribute(), one.stored().scope().withLaterSenders());
-      // The version has ended the setting of a cluster ID because of that sender's name.
-      boolean byId = one.stored().scope().isClusterId();
+      SenderScope scope = one.stored().scope();
       if (!one.wasFound()
           && byVersion
               .getOrDefault(List.of(one.stored().attribute(), one.endedBy()), List.of())
               .stream()
-              .anyMatch(wider -> byId || wider.includes(one.stored().scope()))
+              .anyMatch(wider -> hasReplaced(wider, scope))
           && !present.contains(place)
           && resets.getOrDefault(place, 0L) < one.endedBy()) {
         replaced.add(one.stored());

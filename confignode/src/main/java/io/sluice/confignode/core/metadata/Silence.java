@@ -3,6 +3,7 @@ package io.sluice.confignode.core.metadata;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.NamePattern;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -10,8 +11,8 @@ import java.util.List;
  *
  * @param subjects matches the name or the ID of a subject
  * @param code the name of a code; empty for all
- * @param only the {@linkplain Problem#id IDs} of the problems that it is limited to; empty for no
- *     limit
+ * @param only the sorted {@linkplain Problem#id IDs} of the problems that it is limited to; empty
+ *     for no limit
  */
 public record Silence(
     String name,
@@ -30,7 +31,7 @@ public record Silence(
     return (code.isEmpty() || code.equals(problem.code().name()))
         && (subjects.matches(problem.subject().name())
             || subjects.text().equals(problem.subject().id()))
-        && (only.isEmpty() || only.contains(problem.id()));
+        && (only.isEmpty() || Collections.binarySearch(only, problem.id()) >= 0);
   }
 
   /** Returns a silence for those of the present problems that this one covers. */

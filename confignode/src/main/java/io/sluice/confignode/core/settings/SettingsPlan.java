@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Turns one ALTER SENDERS into records. Below the feature level of versions, it keeps no history.
@@ -46,11 +47,7 @@ public final class SettingsPlan {
     for (int i = 0; i < values.size(); i++) {
       add(new Assignment(version.scope(), version.attributes().get(i), values.get(i)), 0);
     }
-    replace(
-        version.attributes().stream()
-            .collect(
-                Collectors.toMap(
-                    name -> name, name -> List.of(version.scope()), (a, b) -> a, TreeMap::new)));
+    replace(namedScopes());
     return finish();
   }
 
@@ -91,14 +88,27 @@ public final class SettingsPlan {
                               .isPresent())
               .forEach(this::end);
         });
-    if (versioned) {
-      var found = new FoundValues(image.management(), index, edges, version.id());
-      scopes.forEach((attribute, parts) -> parts.forEach(scope -> found.add(scope, attribute)));
-      for (StoredDirective value : found.all()) {
-        records.add(new MetadataRecord.DirectiveSet(value));
-        end(value);
-      }
+    found(scopes).forEach(this::remember);
+  }
+
+  private Stream<StoredDirective> found(Map<String, List<SenderScope>> scopes) {
+    if (!versioned) {
+      return Stream.empty();
     }
+    var found = new FoundValues(image.management(), index, edges, version.id());
+    scopes.forEach((attribute, parts) -> parts.forEach(scope -> found.add(scope, attribute)));
+    return found.all().stream();
+  }
+
+  private void remember(StoredDirective found) {
+    records.add(new MetadataRecord.DirectiveSet(found));
+    end(found);
+  }
+
+  private Map<String, List<SenderScope>> namedScopes() {
+    Map<String, List<SenderScope>> scopes = new TreeMap<>();
+    version.attributes().forEach(name -> scopes.put(name, List.of(version.scope())));
+    return scopes;
   }
 
   private void end(StoredDirective setting) {
@@ -115,7 +125,7 @@ public final class SettingsPlan {
   public List<MetadataRecord> reset() throws StatusException {
     Map<Boolean, List<StoredDirective>> named =
         stored.stream()
-            .filter(one -> version.scope().includes(one.scope()))
+            .filter(one -> edges.includes(version.scope(), one.scope()))
             .collect(
                 Collectors.partitioningBy(one -> version.attributes().contains(one.attribute())));
     List<StoredDirective> withdrawn = named.get(true);
@@ -123,7 +133,8 @@ public final class SettingsPlan {
         && image.management().replacedExceptions().stream()
             .noneMatch(
                 one ->
-                    version.scope().includes(one.scope()) && version.concerns(one.attribute()))) {
+                    edges.includes(version.scope(), one.scope())
+                        && version.concerns(one.attribute()))) {
       throw new StatusException(
           StatusCode.PIPE_ERROR,
           "No such setting is stored for %s. Use a pattern that SHOW SENDER SETTINGS lists."
@@ -132,6 +143,8 @@ public final class SettingsPlan {
     requireWholeStatements(withdrawn, named.get(false));
 
     withdrawn.forEach(this::end);
+    // A later statement cannot see that a value has deviated from a withdrawn setting.
+    found(namedScopes()).filter(one -> one.directive().id() != 0).forEach(this::remember);
     new Resumption(index, edges, version.scope(), Set.copyOf(withdrawn))
         .settings()
         .forEach(one -> records.add(new MetadataRecord.SettingResumed(one.key())));

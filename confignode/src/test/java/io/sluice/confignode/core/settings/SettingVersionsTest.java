@@ -118,6 +118,13 @@ class SettingVersionsTest {
   }
 
   @Test
+  void aPatternWithdrawsTheExceptionOfAClusterIdLikeOneForAName() throws StatusException {
+    fleet.set(site2.profile.clusterId().toString(), RULES, "oven");
+    fleet.reset("site*", RULES);
+    assertThat(fleet.image.management().settings()).isEmpty();
+  }
+
+  @Test
   void aListOfNamesIsNotStoredAsOneName() {
     assertThatThrownBy(() -> fleet.set("site1, site2", LINGER, "1"))
         .hasMessageContaining("A list is not supported");
