@@ -35,8 +35,13 @@ public record TimeBase(ZoneId zone, TimePrecision precision) {
     return precision.timestamp(time.toInstant());
   }
 
-  /** Formats a timestamp as SHOW statements do, with all digits of its precision. */
+  /**
+   * Formats a timestamp as SHOW statements do, with all digits of its precision. A time that the
+   * clocks repeat has its offset.
+   */
   public String shown(long timestamp) {
-    return FORMATS.get(precision).format(dateTime(timestamp));
+    ZonedDateTime time = dateTime(timestamp);
+    boolean repeats = zone.getRules().getValidOffsets(time.toLocalDateTime()).size() > 1;
+    return FORMATS.get(precision).format(time) + (repeats ? time.getOffset() : "");
   }
 }
