@@ -2,10 +2,7 @@ package io.sluice.datanode.mqtt.outage;
 
 import io.sluice.common.status.StatusException;
 import io.sluice.storage.point.SeriesKey;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -19,12 +16,9 @@ final class Repetitions implements Outages.Task {
   /** The ticks between the latest two equal values of each series. */
   private Map<SeriesKey, Long> unreported = new HashMap<>();
 
-  private final List<Repetition> inMessage = new ArrayList<>();
+  private final Map<SeriesKey, Long> inMessage = new HashMap<>();
 
-  /** The timestamps at which a value of the current message has changed. */
-  private final Set<Long> changeTimes = new HashSet<>();
-
-  private record Repetition(SeriesKey series, long time, long interval) {}
+  private boolean messageHasChange;
 
   Repetitions(Outages all) {
     this.all = all;
@@ -33,19 +27,19 @@ final class Repetitions implements Outages.Task {
   /** Notes a value of the current message, before its track takes it. */
   void add(Track track, long time, boolean repeats, long nowMs) {
     if (!repeats) {
-      changeTimes.add(time);
+      messageHasChange = true;
     } else if (nowMs >= track.clearUntilMs) {
-      inMessage.add(new Repetition(track.name, time, time - track.time));
+      inMessage.put(track.name, time - track.time);
     }
   }
 
-  /** A change may have caused the other values with its timestamp, which then prove nothing. */
+  /** A change may have caused the other values of its message, which then prove nothing. */
   void endMessage() {
-    inMessage.stream()
-        .filter(one -> !changeTimes.contains(one.time()))
-        .forEach(one -> unreported.put(one.series(), one.interval()));
+    if (!messageHasChange) {
+      unreported.putAll(inMessage);
+    }
     inMessage.clear();
-    changeTimes.clear();
+    messageHasChange = false;
   }
 
   /** A failed report is not repeated, because a sampled series repeats further values. */
