@@ -23,10 +23,10 @@ public final class StatementSplitter {
 
   private static final String ROOT = "root.";
 
-  /** A continuous query before its END, which one semicolon may precede. */
-  private static final Pattern AWAITS_END =
-      Pattern.compile(
-          "(?i)\\s*+CREATE\\s++(?:CQ|CONTINUOUS)\\b[^;]*\\bBEGIN\\b[^;]*[^;\\s](?<!\\bEND)\\s*");
+  private static final Pattern CONTINUOUS_QUERY =
+      Pattern.compile("(?is)\\s*+CREATE\\s++(?:CQ|CONTINUOUS)\\b.*");
+
+  private static final Pattern COMPLETE_QUERY = Pattern.compile("(?is).*\\bEND\\s*+");
 
   private final StringBuilder text = new StringBuilder();
   private Mode mode = Mode.PLAIN;
@@ -37,6 +37,7 @@ public final class StatementSplitter {
   /** The index in {@link #text} of the word that is being read. */
   private int wordStart;
 
+  private boolean hasSemicolon;
   private int line = 1;
   private int beginLine = 1;
   private boolean begun;
@@ -46,9 +47,11 @@ public final class StatementSplitter {
     List<StatementText> complete = new ArrayList<>();
     for (int i = 0; i < more.length(); i++) {
       char c = more.charAt(i);
-      if (mode == Mode.PLAIN && c == ';' && !AWAITS_END.matcher(text).matches()) {
+      boolean isSemicolon = mode == Mode.PLAIN && c == ';';
+      if (isSemicolon && !awaitsEnd()) {
         take().ifPresent(complete::add);
       } else {
+        hasSemicolon |= isSemicolon;
         readInside(c);
       }
       if (c == '\n') {
@@ -77,6 +80,13 @@ public final class StatementSplitter {
   /** Whether anything but blanks and comments waits for its {@code ;}. */
   public boolean isPending() {
     return begun || isOpen();
+  }
+
+  /** One semicolon may precede the END of a continuous query. */
+  private boolean awaitsEnd() {
+    return !hasSemicolon
+        && CONTINUOUS_QUERY.matcher(text).matches()
+        && !COMPLETE_QUERY.matcher(text).matches();
   }
 
   private void readInside(char c) {
@@ -153,6 +163,7 @@ public final class StatementSplitter {
   private Optional<StatementText> take() {
     String whole = text.toString().strip();
     text.setLength(0);
+    hasSemicolon = false;
     wordStart = 0;
     before = 0;
     boolean any = !whole.isEmpty();
