@@ -214,7 +214,7 @@ class ConsoleNumbersIT extends PageSteps {
     eventually(
         () ->
             assertThat(browser.value("[name=range]"))
-                .isEqualTo("2026-10-25 02:10:00 +02:00 to 02:50:00 +01:00"));
+                .isEqualTo("2026-10-25 02:10:00 +02:00 to 2026-10-25 02:50:00 +01:00"));
     assertThat(
             browser.evaluate(
                 "const field = document.querySelector('[name=range]'); return field.scrollWidth <= field.clientWidth"))
@@ -228,6 +228,11 @@ class ConsoleNumbersIT extends PageSteps {
         () ->
             assertThat(browser.url())
                 .contains(range(ms("2026-10-24T20:00Z"), ms("2026-10-24T22:00Z"))));
+    browser.type("[name=range]", "2026-10-24 08:00-09:30", Keys.ENTER);
+    eventually(
+        () ->
+            assertThat(browser.url())
+                .contains(range(ms("2026-10-24T06:00Z"), ms("2026-10-24T07:30Z"))));
   }
 
   private void explain(long fromMs, long toMs) {

@@ -22,7 +22,7 @@ import java.util.Locale;
  */
 public final class PasswordAuthenticator implements Authenticator {
   /** Repeats the user's name in URL encoding, so that the name can have a colon. */
-  private static final String USER_HEADER = "X-User";
+  private static final String USER_HEADER = "Sluice-User";
 
   private final Sessions sessions;
 

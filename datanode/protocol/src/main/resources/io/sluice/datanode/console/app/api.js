@@ -118,7 +118,7 @@ function passwordHeader(user, password) {
   const bytes = new TextEncoder().encode(`${user}:${password}`);
   return {
     Authorization: `Basic ${btoa(String.fromCharCode(...bytes))}`,
-    "X-User": encodeURIComponent(user),
+    "Sluice-User": encodeURIComponent(user),
   };
 }
 

@@ -54,21 +54,25 @@ export async function explain({ series: { path }, trend }, gap, hold, signal) {
     return `The source reported NaN instead of a number at ${at(value)}.`;
   }
   const offline = online.find((point) => point.value === "false");
-  const mark = qualities.find((point) => point.value !== GOOD && follows(point));
+  const marks = qualities.filter((point) => point.value !== GOOD && follows(point));
+  const kinds = marks.filter(
+    (point, i) => marks.findIndex((one) => one.value === point.value) === i,
+  );
+  const ends = await Promise.all(kinds.map((point) => endsValue(point, path, signal)));
+  const mark = kinds.find((_point, i) => ends[i]);
   const lost = shared.find((point) => point.value === STALE && follows(point));
   const causes = [
     offline && {
       point: offline,
       text: `The source went offline at ${at(offline)}, or its collector lost the connection.`,
     },
-    mark &&
-      (await endsValue(mark, path, signal)) && {
-        point: mark,
-        text:
-          mark.value === STALE
-            ? `The source reported that the value is stale, or that values were lost, at ${at(mark)}.`
-            : `The source reported bad quality (${mark.value}) at ${at(mark)}.`,
-      },
+    mark && {
+      point: mark,
+      text:
+        mark.value === STALE
+          ? `The source reported that the value is stale, or that values were lost, at ${at(mark)}.`
+          : `The source reported bad quality (${mark.value}) at ${at(mark)}.`,
+    },
     lost && {
       point: lost,
       text: `MQTT messages may be missing from ${at(lost)}, because the node was down or lost the connection. The series is unknown until its next value.`,
@@ -90,7 +94,7 @@ export async function explain({ series: { path }, trend }, gap, hold, signal) {
     return `The last reading before it is from ${at(value)}, although the series usually has one every ${formatLength(trend.intervalMs)}. ${(await edgeOutage(path, gap, signal)) ?? NO_CAUSE}`;
   }
   return hold === "auto" || hold === "true"
-    ? "The source has recorded this gap in a series that you may not read."
+    ? "Points were lost or removed here, or the source has recorded this gap in a series that you may not read."
     : `The last value before it is from ${at(value)}, and this view holds a value for at most ${hold}.`;
 }
 

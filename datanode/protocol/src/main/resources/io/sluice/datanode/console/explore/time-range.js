@@ -107,7 +107,9 @@ function intervalText({ from, to }) {
   const [first = "", last = ""] = [from, to].map((time) =>
     to - from < MINUTE ? formatTime(time) : formatSecond(time),
   );
-  return `${first} to ${last.replace(`${first.split(" ")[0]} `, "")}`;
+  const [day, , offset] = first.split(" ");
+  // After an offset, a time without a day would need one too.
+  return `${first} to ${offset ? last : last.replace(`${day} `, "")}`;
 }
 
 /** The field that shows a fixed range, and in which the user can type one. */

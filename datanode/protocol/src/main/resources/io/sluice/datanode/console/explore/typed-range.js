@@ -11,7 +11,10 @@ const WEEKDAYS = ["sunday", "monday", "tuesday", "wednesday", "thursday", "frida
 
 /** A time of day, and its optional zone: UTC, or the sign, hours and minutes of an offset. */
 const CLOCK =
-  /(?:^|[\st])(\d{1,2}):(\d\d)(?::(\d\d)(?:[.,](\d{1,9}))?)?(?:\s*(z|utc|([+-])(\d\d):?(\d\d)))?(?:\s|$)/;
+  /(?:^|[\st])(\d{1,2}):(\d\d)(?::(\d\d)(?:[.,](\d{1,9}))?)?(?:\s*(z|utc|([+-])(0\d|1[0-4]):?([0-5]\d)))?(?:\s|$)/;
+
+/** Two times with a hyphen, as in `08:00-09:30`, are a range. Only ISO 8601 has an offset there. */
+const HYPHEN = /((?:^|\s)\d{1,2}:[\d:.,]+)(?:-|\s+-\s+)(?=\d{1,2}:)/;
 const RELATIVE = /^now(?:\s*-\s*(\d{1,6})([smhd]))?$/;
 
 /** @type {Record<string, number>} */
@@ -31,6 +34,7 @@ export function parseTypedRange(text, now) {
   const [start = "", end, ...rest] = text
     .trim()
     .toLowerCase()
+    .replace(HYPHEN, "$1 to ")
     .split(/\s+to\s+/);
   let first = parseMoment(start, now, now);
   if (first && first.from > now && /\b(?:mon|tue|wed|thu|fri|sat|sun)/.test(start)) {
@@ -45,11 +49,16 @@ export function parseTypedRange(text, now) {
       ? first
       : { from: first.from - AROUND_MS, to: first.to + AROUND_MS };
   }
-  let last = parseMoment(end, now, first.from);
-  if (last && last.to < first.from && /^\d{1,2}:/.test(end)) {
-    // As in "Monday 22:00 to 06:00".
-    last = parseMoment(end, now, addDays(new Date(first.from), 1).getTime());
+  const isClock = /^\d{1,2}:/.test(end);
+  if (isClock && CLOCK.exec(start)?.[5] && !CLOCK.exec(end)?.[5]) {
+    // The end could be in either zone.
+    return null;
   }
+  // A time without a day is the next such time, as in "Monday 22:00 to 06:00".
+  const { from } = first;
+  const last = (isClock ? [-1, 0, 1] : [0])
+    .map((days) => parseMoment(end, now, addDays(new Date(from), days).getTime()))
+    .find((moment) => moment && moment.to >= from);
   return last && first.from < last.to ? { from: first.from, to: last.to } : null;
 }
 

@@ -156,13 +156,15 @@ async function loadStored(kind, target) {
  * Returns the text that most of some edges run, if any of them runs a known one.
  * @param {Kind} kind
  * @param {Target} target
- * @param {Row} [setting] leaves out the edges for which another one is stored
+ * @param {Row} [setting] leaves out the edges for which another one is stored, or this one is pending
  */
 async function loadRunning({ name }, target, setting) {
   // The result for a large fleet can exceed its limit.
   const rows = await selectRows(`SHOW SENDER CONFIGURATION ${target.quoted()}`).catch(() => null);
   const own = (rows ?? []).filter(
-    (row) => row.Attribute === name && (!setting || row.StoredVersion === setting.Version),
+    (row) =>
+      row.Attribute === name &&
+      (!setting || (row.StoredVersion === setting.Version && row.State !== "PENDING")),
   );
   /** @type {Map<string, number>} */
   const counts = new Map();

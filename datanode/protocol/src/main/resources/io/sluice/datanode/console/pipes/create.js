@@ -8,8 +8,8 @@ import { h } from "../ui/dom.js";
 import { messageOf } from "../ui/states.js";
 
 /** The inputs that describe a new sink. */
-function sinkForm() {
-  const name = h("input", { name: "sink", value: "cloud", required: true });
+function sinkForm(/** @type {boolean} */ isFirst) {
+  const name = h("input", { name: "sink", value: isFirst ? "cloud" : "", required: true });
   const host = h("input", { name: "host", placeholder: "cloud.example.com", required: true });
   const port = h("input", {
     name: "port",
@@ -62,7 +62,7 @@ export async function openCreateDialog(onCreated) {
     sinks.map(({ Name }) => h("option", { value: Name }, Name)),
     h("option", { value: "" }, "New sink"),
   );
-  const newSink = sinkForm();
+  const newSink = sinkForm(sinks.length === 0);
   const prefix = h("input", { name: "prefix", placeholder: "root.site17" });
   const deletions = h("input", { type: "checkbox" });
   const start = h("input", { type: "checkbox", checked: may("START_PIPE") });

@@ -61,6 +61,7 @@ export function remedyFor(affected, problem) {
       statements: [
         { sql: `SHOW PIPESINK ${sink}` },
         { sql: "SHOW SENDERS WHERE State = 'REFUSED'", place: RECEIVER },
+        { sql: `ALTER PIPESINK ${sink} (user='<user>', password='<password>')` },
       ],
     },
     UNREACHABLE: {

@@ -22,7 +22,6 @@ export function verifyPipe(pipe, signal) {
   async function run() {
     let [task] = await selectRows(`VERIFY PIPE ${quoteName(pipe)} DETACHED`, { signal });
     const id = Number(task?.TaskId);
-    const began = formatSecond(Date.now());
     const stop = () =>
       execute(`STOP TASK ${id}`).catch((error) => render(status, errorNotice(error)));
     while (task?.Status === "RUNNING") {
@@ -37,7 +36,7 @@ export function verifyPipe(pipe, signal) {
     const summaries = rows.filter((row) => row.Region !== null && !row.Device);
     render(
       status,
-      verdict(pipe, rows, began),
+      verdict(pipe, rows, formatSecond(Date.now())),
       summaries.map(({ Region, Note }) => h("p", { class: "muted" }, `Region ${Region}: ${Note}`)),
     );
     const differing = result.rows.filter((_row, i) => rows[i]?.Device);
@@ -90,6 +89,12 @@ function differences(pipe, rows, time) {
         "p",
         {},
         "Extra rows exist only at the receiver. Somebody wrote them there, or deleted them here while the pipe sends no deletions. If they are wrong, run DELETE FROM at the receiver, with the pipe's prefix in the path and the times below. A repair does not remove them.",
+      ),
+    has("Changed") &&
+      h(
+        "p",
+        {},
+        "A row also counts as changed if only the receiver has a value for one of its series. If a row still differs after a repair, delete that value at the receiver.",
       ),
     (has("Missing") || has("Changed") || !has("Extra")) && [
       h(

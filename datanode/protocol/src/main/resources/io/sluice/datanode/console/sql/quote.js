@@ -78,7 +78,9 @@ export function splitPatterns(list) {
   const patterns = (list.match(/(?:`[^`]*`|[^,;])+/g) ?? [])
     .map((one) => one.trim())
     .filter(Boolean);
-  if (patterns.length === 0 || patterns.some((one) => !/^root(?:\.(?!.*\sroot\.)|$)/.test(one))) {
+  const isOnePath = (/** @type {string} */ text) =>
+    /^root(?:\.(?!.*\sroot\.)|$)/.test(text.replace(/`[^`]*`/g, "x"));
+  if (patterns.length === 0 || !patterns.every(isOnePath)) {
     throw new Error("Begin each path with root, and put commas between several paths.");
   }
   return patterns;

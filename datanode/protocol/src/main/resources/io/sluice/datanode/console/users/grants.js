@@ -57,7 +57,7 @@ export async function grant(user, { privileges, global }, list) {
   const patterns = global ? [] : splitPatterns(list);
   const isUnmatched = await Promise.all(patterns.map(matchesNone));
   const unmatched = patterns.filter((_pattern, i) => isUnmatched[i]);
-  const incomplete = unmatched.find((pattern) => !pattern.endsWith("*"));
+  const incomplete = unmatched.find((pattern) => !pattern.endsWith("**"));
   if (incomplete) {
     throw new Error(
       `No series matches ${incomplete}. To include all series below it, write ${incomplete}.**`,

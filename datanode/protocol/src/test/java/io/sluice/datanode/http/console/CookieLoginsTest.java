@@ -149,8 +149,8 @@ class CookieLoginsTest extends HttpFixture {
     nonQuery("create user `jo:hn` 'a:password'");
     String authorization = basic("jo:hn", "a:password");
 
-    assertThat(status("Authorization", authorization, "X-User", "jo%3Ahn")).isEqualTo(200);
-    assertThat(status("Authorization", authorization, "X-User", "root")).isEqualTo(401);
-    assertThat(status("Authorization", authorization, "X-User", "%")).isEqualTo(401);
+    assertThat(status("Authorization", authorization, "Sluice-User", "jo%3Ahn")).isEqualTo(200);
+    assertThat(status("Authorization", authorization, "Sluice-User", "root")).isEqualTo(401);
+    assertThat(status("Authorization", authorization, "Sluice-User", "%")).isEqualTo(401);
   }
 }
