@@ -103,7 +103,9 @@ public final class SessionViews {
     checkName(name);
     checkSettings(settings);
     if (series.isEmpty() || series.size() > SERIES_MAX) {
-      throw invalid("A view must have 1 to %d series or patterns.".formatted(SERIES_MAX));
+      throw invalid(
+          "A view must have 1 to %d series or patterns. To have fewer, select a tag of all sites, or close some series."
+              .formatted(SERIES_MAX));
     }
     Rights rights = store.currentRights(account);
     Set<String> paths = new LinkedHashSet<>();
