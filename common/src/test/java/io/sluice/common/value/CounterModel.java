@@ -107,7 +107,7 @@ public record CounterModel(double wrapsAt, double tolerance) {
     BigDecimal rise = after.subtract(before);
     double ratio = before.max(value).doubleValue() / before.min(value).doubleValue();
     boolean returns =
-        ratio >= 1.75 && ratio < 10
+        (ratio >= 1.75 && ratio < 10)
             ? rise.signum() > 0 && rise.movePointRight(3).compareTo(before) <= 0
             : rise.abs().movePointRight(1).compareTo(value.subtract(before).abs()) <= 0;
     return isTotal(before)

@@ -64,7 +64,7 @@ public record CounterRule(boolean floating, double wrapsAt, double tolerance, bo
     double rise = difference(before, after);
     double ratio =
         Math.max(number(before), number(value)) / Math.min(number(before), number(value));
-    return ratio >= RESET_RATIO_MIN && ratio < DIP_DIVISOR
+    return (ratio >= RESET_RATIO_MIN && ratio < DIP_DIVISOR)
         ? rise > 0 && CONTINUATION_DIVISOR * rise <= number(before)
         : DIP_DIVISOR * Math.abs(rise) <= Math.abs(difference(before, value));
   }
