@@ -1,7 +1,7 @@
 package io.sluice.it.console;
 
+import static io.sluice.common.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.device.DeviceEntry;
 import io.sluice.common.device.DeviceEntry.Source;
@@ -114,7 +114,6 @@ abstract class OutageCases extends ConsoleSteps {
     try (Sql sql = Sql.at(fleet.cloud())) {
       sql.run("SET CONFIGURATION 'sender_pause_max_in_ms'='1000'");
       await()
-          .atMost(Duration.ofSeconds(40))
           .pollInterval(Duration.ofSeconds(1))
           .untilAsserted(
               () -> {
@@ -135,7 +134,6 @@ abstract class OutageCases extends ConsoleSteps {
                       .containsExactly("DELIVERING"));
       sql.run("SET CONFIGURATION 'sender_pause_max_in_ms'=DEFAULT");
       await()
-          .atMost(Duration.ofSeconds(60))
           .untilAsserted(
               () ->
                   assertThat(column(sql.table("SHOW PROBLEM HISTORY"), "Subject"))

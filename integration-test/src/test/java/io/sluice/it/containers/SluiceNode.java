@@ -165,7 +165,7 @@ final class SluiceNode {
   /** Kills the process without a shutdown; the disk stays. */
   void kill() {
     engine.killContainerCmd(id()).exec();
-    await().until(() -> !running());
+    await().atMost(Duration.ofSeconds(STOP_SECONDS_MAX)).until(() -> !running());
   }
 
   /** Shuts the node down, like {@code docker stop}; returns its exit status. */

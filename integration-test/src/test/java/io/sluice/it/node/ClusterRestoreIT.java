@@ -1,7 +1,7 @@
 package io.sluice.it.node;
 
+import static io.sluice.common.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.file.DurableFiles;
 import io.sluice.it.Sql;

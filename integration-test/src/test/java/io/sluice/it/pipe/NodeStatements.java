@@ -1,10 +1,9 @@
 package io.sluice.it.pipe;
 
-import static org.awaitility.Awaitility.await;
+import static io.sluice.common.Patience.await;
 
 import io.sluice.it.Sql;
 import io.sluice.tools.local.LocalNode;
-import java.time.Duration;
 import java.util.List;
 import org.awaitility.core.ThrowingRunnable;
 
@@ -32,6 +31,6 @@ final class NodeStatements {
   }
 
   static void eventually(ThrowingRunnable check) {
-    await().atMost(Duration.ofSeconds(20)).untilAsserted(check);
+    await().untilAsserted(check);
   }
 }

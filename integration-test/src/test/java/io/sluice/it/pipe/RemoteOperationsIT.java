@@ -31,6 +31,8 @@ class RemoteOperationsIT {
     cloud = JoinableCloud.create(node, "127.0.0.1");
     cloud.run("ALTER SENDERS '*' SET heartbeat_interval_seconds=1");
     edge = join("first", "uses=1", "mqtt_rules,ttl");
+    // An edge with SLUICE_JOIN is ready before it has joined.
+    cloud.awaitColumn("SHOW SENDERS", "State", "ONLINE");
 
     aFleetWideChangeIsUndoneAfterAPowerCut();
     aFailedChangeIsWithdrawn();
