@@ -8,7 +8,7 @@
   <description>Lays out target/dist: what the launcher runs in a checkout and what the image holds.</description>
   <!-- These packages contain only libraries. If one of them changes, raise the last number. release.sh checks that. -->
   <properties>
-    <libraries.package.version>1</libraries.package.version>
+    <libraries.package.version>2</libraries.package.version>
     <cloud.package.version>${aws.version}-1</cloud.package.version>
     <opcua.package.version>${milo.version}-1</opcua.package.version>
   </properties>

@@ -50,7 +50,8 @@ class FleetUpgradeIT {
       awaitCounter();
       awaitBackup();
 
-      cloud.follow("operate/repository.md", "apt update && sudo apt install", Map.of());
+      assertThat(cloud.follow("operate/repository.md", "apt update && sudo apt install", Map.of()))
+          .contains("version " + version + " is active");
       AptRepository.runDailyUpgrade(edge);
       assertThat(query("SHOW VERSION")).contains(version);
       assertThat(edge.run("sluice --version")).contains("0.6.0");
